@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  * (spec 20 §2.1).
  *
  * @param ringSequence of the quorate ring it was granted in, unsigned
- * @param epoch number of the grant in that ring, from 1
+ * @param epoch number of the grant in that ring, 1 or more; numbers may be left out
  */
 public record FencingToken(long ringSequence, long epoch) implements Comparable<FencingToken> {
     /** Older than any that is granted. */

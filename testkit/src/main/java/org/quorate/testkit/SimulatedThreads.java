@@ -222,6 +222,11 @@ final class SimulatedThreads implements Scheduling {
     }
 
     @Override
+    public long epochMicros() {
+        return TimeUnit.NANOSECONDS.toMicros(nanoTime());
+    }
+
+    @Override
     public void pause(long nanos) {
         SimulatedTask current = current();
         if (current == null) {

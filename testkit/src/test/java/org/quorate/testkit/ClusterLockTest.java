@@ -153,4 +153,23 @@ class ClusterLockTest {
             assertThat(leaders).isNotEmpty();
         }
     }
+
+    @Test
+    void tokensGrowThoughNoHolderMeetsTheOneBefore() {
+        try (TestCluster nodes = TestCluster.ofNodes(3, 1)) {
+            nodes.awaitRing();
+            FencingToken last = FencingToken.NONE;
+            for (int id : List.of(1, 1, 2, 3, 1)) {
+                try (ClusterLock lock = ClusterLock.join(nodes.connect(id), "backup")) {
+                    for (int turn = 0; turn < 20; turn++) {
+                        try (ClusterLock.Grant grant = lock.acquire(PATIENCE)) {
+                            assertThat(grant.token()).isGreaterThan(last);
+                            last = grant.token();
+                        }
+                    }
+                }
+                nodes.run(Duration.ofMillis(500));
+            }
+        }
+    }
 }

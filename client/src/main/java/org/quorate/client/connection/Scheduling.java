@@ -1,5 +1,7 @@
 package org.quorate.client.connection;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 
@@ -13,6 +15,11 @@ public interface Scheduling {
 
     /** ns on a monotonic clock. */
     long nanoTime();
+
+    /** µs since 1970 on a clock that other machines have, too, more or less. It may jump. */
+    default long epochMicros() {
+        return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    }
 
     /** Waits for so many ns; returns earlier if the calling task is {@linkplain Task#wake woken}. */
     void pause(long nanos);

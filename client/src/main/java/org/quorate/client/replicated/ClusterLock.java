@@ -22,7 +22,8 @@ import org.quorate.client.FencingToken;
  *
  * <p>It is granted in the part of the cluster that has quorum only. Who is cut off, dies or loses quorum has lost it, and the next one gets it; that the
  * former holder learns of it at the same moment no lock can promise, as its process may stand still. So the resource has to refuse it: each
- * grant has a greater {@link FencingToken}, and a {@link FencingGate} keeps out older ones.
+ * grant has a greater {@link FencingToken}, and a {@link FencingGate} keeps out older ones. If all members leave and others
+ * come while the ring stays the same, this rests on clocks: the newcomers' must show a later time than those of the others did.
  *
  * <p>Any thread may call; threads of one process exclude each other as well.
  */

@@ -22,8 +22,10 @@ sealed interface Frame {
      * What a member has, and what it is.
      *
      * @param next number of its first operation that may not have been applied
+     * @param epochMicros what its clock shows
      */
-    record Announcement(Round round, long incarnation, long next, StateId state, Standing standing) implements Frame {}
+    record Announcement(Round round, long incarnation, long next, StateId state, Standing standing, long epochMicros)
+            implements Frame {}
 
     /** The newest state, for those that lack it. */
     record Snapshot(Round round, byte[] content) implements Frame {}
@@ -54,6 +56,7 @@ sealed interface Frame {
                     out.write(one.state.version().toBytes());
                     out.writeLong(one.state.digest());
                     write(out, one.standing);
+                    out.writeLong(one.epochMicros);
                 }
                 case Snapshot snapshot -> {
                     out.writeByte('s');
@@ -102,7 +105,8 @@ sealed interface Frame {
                             in.readLong(),
                             in.readLong(),
                             new StateId(readToken(in), in.readLong()),
-                            readStanding(in));
+                            readStanding(in),
+                            in.readLong());
                 case 's' -> new Snapshot(readRound(in), in.readAllBytes());
                 case 'q' -> new Opinion(readStanding(in));
                 case 'o' -> new Operation(in.readLong(), in.readLong(), in.readAllBytes());

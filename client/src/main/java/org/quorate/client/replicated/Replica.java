@@ -253,7 +253,8 @@ final class Replica implements AutoCloseable {
     /** All members end the round at the same place, and have to know the ring by then. */
     private void announce() {
         if (round != null && !ring.equals(RingId.NONE)) {
-            outbox.add(new Frame.Announcement(round, self.incarnation(), requests.next(), state, ownStanding));
+            outbox.add(new Frame.Announcement(
+                    round, self.incarnation(), requests.next(), state, ownStanding, scheduling.epochMicros()));
         }
     }
 
@@ -374,17 +375,35 @@ final class Replica implements AutoCloseable {
                 .forEach(one -> who.putInt(one.member().nodeId())
                         .putInt(one.member().pid())
                         .putLong(one.incarnation()));
-        advance(who.array());
+        advance(firstVersion(), who.array());
         sessions.present(present);
         machine.begin(List.copyOf(present.keySet()), state.version());
         requests.resume(sessions, self, sessions.last(self), state.version(), this::send);
         tellApplied();
     }
 
-    private void advance(byte[] done) {
+    /**
+     * Members that have all left took their count of versions with them, and the ring may be the same still. The nodes keep nothing for a group
+     * without members, so only the time tells that these members come after those. No operation takes less than 1 µs, so the count never
+     * overtakes the clock.
+     */
+    private FencingToken firstVersion() {
+        FencingToken next = nextVersion();
+        long epoch = next.epoch();
+        for (Member member : members) {
+            epoch = Math.max(epoch, announcement(member).epochMicros());
+        }
+        return new FencingToken(next.ringSequence(), epoch);
+    }
+
+    private FencingToken nextVersion() {
+        return FencingToken.after(state.version(), new Quorum(true, ring, List.of()));
+    }
+
+    private void advance(FencingToken version, byte[] done) {
         CRC32C sum = new CRC32C();
         sum.update(done);
-        state = state.after(FencingToken.after(state.version(), new Quorum(true, ring, List.of())), sum.getValue());
+        state = state.after(version, sum.getValue());
     }
 
     private void send(Requests.Request request) {
@@ -398,7 +417,7 @@ final class Replica implements AutoCloseable {
             return;
         }
         byte[] content = operation.content();
-        advance(operation.encode());
+        advance(nextVersion(), operation.encode());
         byte answer = content.length == 0 ? Machine.DONE : machine.apply(session, content, state.version());
         sessions.done(session, operation.number(), answer);
         if (session.equals(self)) {
