@@ -96,7 +96,9 @@ final class Receiver {
     }
 
     private void onUndecryptable(IpAddress source, int port, byte[] datagram, int offset, int length) {
-        boolean clear = PacketHeader.isPlausible(datagram, offset, length);
+        // The random salt of one encrypted packet in 22,000 reads as a version and a type, so the sender must fit, too.
+        boolean clear = PacketHeader.isPlausible(datagram, offset, length)
+                && hosts.find(PacketHeader.node(datagram, offset)) != null;
         int node = clear ? PacketHeader.node(datagram, offset) : 0;
         if (faults.count(clear ? Fault.CLEAR_TEXT : Fault.AUTHENTICATION, source, port, node)) {
             crypto.logFailure(length);

@@ -2,6 +2,7 @@ package org.quorate.knet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -145,5 +146,13 @@ final class CryptoTest {
         }
         assertThat(a.countLines("node 2 (10.70.0.2 link 0): 1 refused: nobody listens on our port there"))
                 .isOne();
+    }
+
+    @Test
+    void aSaltThatBeginsLikeAHeaderIsNoClearText() {
+        Node a = network.add(1, with(VirtualNetwork.key(1)), VirtualNetwork.members(2, 1));
+        byte[] encrypted = Arrays.copyOf(new byte[] {1, 0, 0x5a, 0x17}, 80);
+        a.knet.onDatagram(0, IpAddress.of("10.70.0.2"), 5405, encrypted, 0, encrypted.length);
+        assertThat(rejected(a)).containsOnlyKeys("stats.knet.rejected.authentication");
     }
 }
