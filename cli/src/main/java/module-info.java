@@ -9,6 +9,7 @@ module org.quorate.cli {
     requires org.quorate.clusterfs;
     requires org.quorate.pmxcfs;
     requires org.quorate.posix;
+    requires org.quorate.runtime;
     requires info.picocli;
     requires com.fasterxml.jackson.databind;
     requires static transitive org.jspecify;

@@ -53,8 +53,8 @@ public final class Spelling {
         return word.substring(start);
     }
 
-    /** Optimal string alignment. */
-    private static int distance(String a, String b) {
+    /** Letters that are wrong, missing, too many or swapped: the optimal string alignment. */
+    public static int distance(String a, String b) {
         int[][] steps = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {

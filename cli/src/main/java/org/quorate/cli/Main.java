@@ -53,6 +53,7 @@ import picocli.CommandLine.Command;
             NodeCommands.Logs.class,
             ExecCommand.class,
             NodeCommands.Down.class,
+            ConfigCommand.class,
             FsCommand.class,
             SimulateCommand.class,
             RecordCommand.class,

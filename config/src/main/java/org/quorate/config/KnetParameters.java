@@ -1,6 +1,8 @@
 package org.quorate.config;
 
 import java.util.List;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.TotemKeys;
 
 /**
  * What knet is built from (spec 10 §12).
@@ -24,5 +26,20 @@ public record KnetParameters(
         CryptoParameters crypto) {
     public KnetParameters {
         links = List.copyOf(links);
+    }
+
+    /** With the values of {@link TotemKeys}. */
+    public static KnetParameters of(
+            KeyValues values, LinkMode linkMode, List<LinkParameters> links, CryptoParameters crypto) {
+        return new KnetParameters(
+                linkMode,
+                links,
+                values.integer(TotemKeys.KNET_PMTUD_INTERVAL_S),
+                values.integer(TotemKeys.KNET_MTU),
+                values.text(TotemKeys.KNET_COMPRESSION_MODEL),
+                values.integer(TotemKeys.KNET_COMPRESSION_THRESHOLD),
+                values.integer(TotemKeys.KNET_COMPRESSION_LEVEL),
+                values.isOn(TotemKeys.BLOCK_UNLISTED_IPS),
+                crypto);
     }
 }

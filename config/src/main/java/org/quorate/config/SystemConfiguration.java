@@ -2,6 +2,8 @@ package org.quorate.config;
 
 import java.util.OptionalInt;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ProcessKeys;
 
 /**
  * The {@code system} section (spec 50 §4.5); nothing of it changes at run time.
@@ -21,20 +23,21 @@ public record SystemConfiguration(
         boolean allowKnetHandleFallback,
         String stateDirectory) {
     /** Where ring ids are kept unless configured otherwise. */
-    public static final String DEFAULT_STATE_DIRECTORY = "/var/lib/corosync";
+    public static final String DEFAULT_STATE_DIRECTORY = ProcessKeys.STATE_DIR.defaultText();
 
     private static final int HIGHEST_PRIORITY = -20;
     private static final int LOWEST_PRIORITY = 19;
 
     /** Reads the {@code system.*} keys, already checked by the parser. */
     public static SystemConfiguration of(Cmap map) {
+        KeyValues values = KeyValues.of(map);
         return new SystemConfiguration(
-                text(map, "qb_ipc_type", "native"),
-                text(map, "sched_rr", "yes").equals("yes"),
-                text(map, "priority", "0"),
-                text(map, "move_to_root_cgroup", "auto"),
-                text(map, "allow_knet_handle_fallback", "no").equals("yes"),
-                text(map, "state_dir", DEFAULT_STATE_DIRECTORY));
+                values.text(ProcessKeys.QB_IPC_TYPE),
+                values.isOn(ProcessKeys.SCHED_RR),
+                values.text(ProcessKeys.PRIORITY),
+                values.text(ProcessKeys.MOVE_TO_ROOT_CGROUP),
+                values.isOn(ProcessKeys.ALLOW_KNET_HANDLE_FALLBACK),
+                values.text(ProcessKeys.STATE_DIR));
     }
 
     /**
@@ -58,10 +61,5 @@ public record SystemConfiguration(
                 }
             }
         }
-    }
-
-    private static String text(Cmap map, String key, String absent) {
-        String value = map.getString("system." + key);
-        return value == null ? absent : value;
     }
 }

@@ -1,45 +1,86 @@
 package org.quorate.config;
 
-/**
- * What totem is built from: every value effective, all derived together (spec 20 §9.1, spec 50 §5.1). Names ending in
- * {@code Ms} are milliseconds.
- *
- * @param tokenMs token loss timeout, the coefficient for more than two nodes included
- * @param tokenWarningPercent 0 (off) ..100 of tokenMs
- * @param tokenRetransmitMs resend of the last token sent
- * @param retransmitsBeforeLoss {@code token_retransmits_before_loss_const}
- * @param holdMs release of a held token by the representative
- * @param joinMs resend of joins in gather
- * @param sendJoinMs bound of the random delay before a join, 0 for none
- * @param consensusMs until silent processors are declared failed
- * @param mergeMs until the representative of a quiet ring sends a merge detect
- * @param downcheckMs udp and udpu: interface check
- * @param failRecvConst token visits without aru progress until FAILED TO RECEIVE
- * @param seqnoUnchangedConst idle rotations until the token is held
- * @param heartbeatFailuresAllowed 0 for no heartbeat
- * @param windowSize messages per rotation of the whole ring
- * @param maxMessages messages per token visit of one node
- * @param missCountConst token visits at which a message is missing until it is asked for
- * @param netMtu largest totem packet handed to the transport in bytes, before totem's own headers are taken off: 65536 with knet,
- *     1500 with udp and udpu, or {@code totem.netmtu}
- */
-public record TotemParameters(
-        int tokenMs,
-        int tokenWarningPercent,
-        int tokenRetransmitMs,
-        int retransmitsBeforeLoss,
-        int holdMs,
-        int joinMs,
-        int sendJoinMs,
-        int consensusMs,
-        int mergeMs,
-        int downcheckMs,
-        int failRecvConst,
-        int seqnoUnchangedConst,
-        int heartbeatFailuresAllowed,
-        int maxNetworkDelayMs,
-        int windowSize,
-        int maxMessages,
-        int missCountConst,
-        boolean cancelTokenHoldOnRetransmit,
-        int netMtu) {}
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.Reload;
+import org.quorate.config.key.TotemKeys;
+
+/** What totem is built from: the effective numbers and flags of {@link TotemKeys}, all derived together (spec 20 §9.1, spec 50 §5.1). */
+public final class TotemParameters {
+    private static final List<Key> KEYS = TotemKeys.TOTEM.keys();
+
+    /** By {@link Key#position}, for the ring asks at every token. */
+    private final int[] values;
+
+    private TotemParameters(ToIntFunction<Key> value) {
+        values = KEYS.stream()
+                .mapToInt(key -> isParameter(key) ? value.applyAsInt(key) : 0)
+                .toArray();
+    }
+
+    private static boolean isParameter(Key key) {
+        return key.isFlag() || key.type().isInteger();
+    }
+
+    public static TotemParameters of(KeyValues configured) {
+        return new TotemParameters(configured::integer);
+    }
+
+    /**
+     * As with a file that has so many nodes and these keys; nothing is checked.
+     *
+     * @param given numbers, and 1 or 0 for flags
+     */
+    public static TotemParameters of(int nodes, Map<Key, Integer> given) {
+        Cmap map = new Cmap();
+        given.forEach((key, value) -> map.set(
+                key.path(),
+                key.isFlag() ? CmapValue.string(value == 0 ? "no" : "yes") : CmapValue.ofInteger(key.type(), value)));
+        return of(KeyValues.of(map, nodes));
+    }
+
+    /** With the new values of those keys that can change while a node runs. */
+    public TotemParameters changedTo(KeyValues configured) {
+        return new TotemParameters(key -> key.reload() == Reload.AT_ONCE ? configured.integer(key) : get(key));
+    }
+
+    /**
+     * In the key's unit, cut to the range of an int.
+     *
+     * @param key a number of {@link TotemKeys}
+     */
+    public int get(Key key) {
+        return values[key.position()];
+    }
+
+    /** @param key a flag of {@link TotemKeys} */
+    public boolean isOn(Key key) {
+        return get(key) != 0;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TotemParameters that && Arrays.equals(values, that.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(values);
+    }
+
+    @Override
+    public String toString() {
+        return KEYS.stream()
+                .filter(TotemParameters::isParameter)
+                .map(key -> key.name() + '=' + get(key))
+                .toList()
+                .toString();
+    }
+}

@@ -1,5 +1,7 @@
 package org.quorate.engine;
 
+import static org.quorate.config.key.TotemKeys.NETMTU;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -265,7 +267,7 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
         boolean self = nodeId == localNodeId;
         boolean reachable = self || isInRing.test(nodeId);
         int port = current.knet().links().getFirst().port();
-        int mtu = current.totem().netMtu() - HEADER_BYTES;
+        int mtu = current.totem().get(NETMTU) - HEADER_BYTES;
         LinkStatus link = new LinkStatus(nodeId, LINK, self, own, address, port, true, reachable, mtu);
         return new HostStatus(nodeId, reachable, List.of(link));
     }

@@ -1,6 +1,7 @@
 package org.quorate.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -148,7 +149,7 @@ final class BareUdpTest {
                 bus.station(2).node().configuration().knet().links().getFirst();
         assertThat(link.port()).isEqualTo(5405);
         assertThat(link.multicast()).isEqualTo(new MulticastParameters(IpAddress.of("239.192.3.8"), 1, false));
-        assertThat(bus.station(2).node().configuration().totem().tokenMs()).isEqualTo(4650);
+        assertThat(bus.station(2).node().configuration().totem().get(TOKEN_MS)).isEqualTo(4650);
         assertThat(bus.station(2).lines)
                 .anyMatch(line ->
                         line.startsWith("[CFG] Link 0 stays with 239.192.3.8 port 5405, ttl 1, until a restart"));

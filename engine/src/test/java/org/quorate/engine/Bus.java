@@ -1,10 +1,13 @@
 package org.quorate.engine;
 
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -25,6 +28,7 @@ import org.quorate.config.TotemParameters;
 import org.quorate.config.Transport;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.key.KeyValues;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.config.reading.ConfigurationResult;
@@ -167,30 +171,10 @@ final class Bus {
             }
             members.add(new Member(n, "n" + n, addresses));
         }
-        int token = 3000 + Math.max(0, nodes - 2) * 650;
-        int retransmit = (int) (token / 4.2);
-        TotemParameters totem = new TotemParameters(
-                token,
-                75,
-                retransmit,
-                4,
-                (int) (retransmit * 0.8 - 10),
-                50,
-                0,
-                (int) (token * 1.2),
-                200,
-                1000,
-                2500,
-                30,
-                0,
-                50,
-                50,
-                17,
-                5,
-                false,
-                65536);
+        TotemParameters totem = TotemParameters.of(nodes, Map.of());
+        int token = totem.get(TOKEN_MS);
         LinkParameters link = new LinkParameters(0, 5405, 1, token / 4, token / 2, 2048, 2, false);
-        KnetParameters knet = new KnetParameters(LinkMode.PASSIVE, List.of(link), 30, 0, "none", 0, 0, true, crypto);
+        KnetParameters knet = KnetParameters.of(KeyValues.defaults(), LinkMode.PASSIVE, List.of(link), crypto);
         return new ClusterConfiguration("test", Transport.KNET, id, members, totem, knet);
     }
 

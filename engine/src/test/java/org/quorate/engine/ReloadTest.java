@@ -1,6 +1,8 @@
 package org.quorate.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -120,8 +122,8 @@ final class ReloadTest {
         reload();
         for (int id = 1; id <= 3; id++) {
             Node node = bus.station(id).node();
-            assertThat(node.configuration().totem().tokenMs()).isEqualTo(6650);
-            assertThat(node.configuration().totem().consensusMs()).isEqualTo(7980);
+            assertThat(node.configuration().totem().get(TOKEN_MS)).isEqualTo(6650);
+            assertThat(node.configuration().totem().get(CONSENSUS_MS)).isEqualTo(7980);
             assertThat(node.configuration().knet().links().getFirst().pingTimeoutMs())
                     .isEqualTo(3325);
             assertThat(number(id, "runtime.config.totem.token")).isEqualTo(6650);
@@ -409,7 +411,7 @@ final class ReloadTest {
                 .isEqualTo(StatusCode.OK);
         assertThat(node.setCmap(bus.nowNanos(), "totem.knet_pmtud_interval", CmapValue.u32(60)))
                 .isEqualTo(StatusCode.OK);
-        assertThat(node.configuration().totem().tokenMs()).isEqualTo(8000);
+        assertThat(node.configuration().totem().get(TOKEN_MS)).isEqualTo(8000);
         assertThat(node.configuration().knet().links().getFirst().pingTimeoutMs())
                 .isEqualTo(4000);
         assertThat(node.configuration().knet().pmtudIntervalS()).isEqualTo(60);
@@ -424,7 +426,7 @@ final class ReloadTest {
                 .contains("[TOTEM] parse error in config: The token timeout parameter (5 ms) may not be less than (30"
                         + " ms).");
         assertThat(node.deleteCmap(bus.nowNanos(), "totem.token")).isEqualTo(StatusCode.OK);
-        assertThat(node.configuration().totem().tokenMs()).isEqualTo(3000);
+        assertThat(node.configuration().totem().get(TOKEN_MS)).isEqualTo(3000);
         assertThat(node.cmap().getInteger("runtime.config.totem.token_retransmit", CmapType.U32, 0))
                 .isEqualTo(714);
         assertThat(node.setCmap(bus.nowNanos(), "totem.transport", CmapValue.string("udpu")))

@@ -1,5 +1,7 @@
 package org.quorate.runtime;
 
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+
 import org.quorate.engine.Node;
 
 /**
@@ -25,7 +27,7 @@ final class SchedulingWatch {
         if (nowNanos < nextDeadlineNanos) {
             return;
         }
-        long tokenNanos = node.configuration().totem().tokenMs() * NANOS_PER_MS;
+        long tokenNanos = node.configuration().totem().get(TOKEN_MS) * NANOS_PER_MS;
         long gap = nowNanos - lastRunNanos;
         long threshold = tokenNanos / 5 * 4;
         if (gap > threshold) {

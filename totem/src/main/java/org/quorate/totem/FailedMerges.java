@@ -1,5 +1,7 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+
 import java.util.TreeMap;
 import org.quorate.totem.wire.MembJoin;
 
@@ -137,7 +139,8 @@ final class FailedMerges {
         // a member that died is silent, too, but after the first ring without it nobody names it any more
         int[] strangers = silent.minus(ring.members);
         // who is not heard costs a consensus timeout; what ends sooner has other causes, and is soon over
-        boolean isTimeout = timers.nowNanos() - gatherBeganNanos >= ring.parameters.consensusMs() * NANOS_PER_MS / 2;
+        boolean isTimeout =
+                timers.nowNanos() - gatherBeganNanos >= ring.parameters.get(CONSENSUS_MS) * NANOS_PER_MS / 2;
         boolean isTold = false;
         boolean isPairMine = strangers.length > 0;
         for (int id : ring.proc.toArray()) {
@@ -166,7 +169,7 @@ final class FailedMerges {
         outsider.isPairMine = isPairMine;
         int doublings = Math.min(outsider.failures - TOLERATED, MOST_DOUBLINGS);
         outsider.holdNanos = isHeldOff && doublings >= 0
-                ? (FIRST_HOLD * NANOS_PER_MS * ring.parameters.consensusMs()) << doublings
+                ? (FIRST_HOLD * NANOS_PER_MS * ring.parameters.get(CONSENSUS_MS)) << doublings
                 : 0;
         outsider.untilNanos = timers.nowNanos() + outsider.holdNanos;
         return doublings >= 0;

@@ -1,5 +1,8 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.MAX_MESSAGES;
+import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
+
 import org.quorate.totem.wire.OrfToken;
 
 /**
@@ -32,8 +35,8 @@ final class FlowControl {
             reserved = 0; // another ring
         }
         share = share(nowNanos);
-        int window = ring.parameters.windowSize();
-        int allowed = ring.parameters.maxMessages();
+        int window = ring.parameters.get(WINDOW_SIZE);
+        int allowed = ring.parameters.get(MAX_MESSAGES);
         int room = window - (token.fcc - reserved);
         if (Integer.compareUnsigned(allowed, room) > 0) {
             allowed = room;
@@ -55,12 +58,12 @@ final class FlowControl {
     }
 
     private boolean isOpen() {
-        return share >= ring.parameters.windowSize();
+        return share >= ring.parameters.get(WINDOW_SIZE);
     }
 
     /** The part of the window that is left to each member. */
     private int share(long nowNanos) {
-        int window = ring.parameters.windowSize();
+        int window = ring.parameters.get(WINDOW_SIZE);
         if (ring.windowPercent >= 100 || ring.state != TotemState.OPERATIONAL || ring.waitingTransAck) {
             return window;
         }
@@ -91,7 +94,7 @@ final class FlowControl {
 
     /** Retransmissions need room, too: without them the member that lacks a message would be declared failed. */
     private int reserve(OrfToken token, int counted) {
-        int window = ring.parameters.windowSize();
+        int window = ring.parameters.get(WINDOW_SIZE);
         if (Integer.compareUnsigned(counted, window) > 0) {
             return 0;
         }

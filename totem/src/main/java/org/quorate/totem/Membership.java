@@ -1,5 +1,7 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.SEND_JOIN_MS;
+
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.totem.queue.Sequence;
@@ -62,7 +64,7 @@ final class Membership {
 
     /** The original sleeps a random time here; a node that never blocks lets a timer send the join. */
     private void sendJoinSoon() {
-        int boundMs = ring.parameters.sendJoinMs();
+        int boundMs = ring.parameters.get(SEND_JOIN_MS);
         if (boundMs <= 0) {
             outbox.sendJoin();
         } else {

@@ -1,5 +1,8 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
@@ -65,11 +68,11 @@ final class PauseDetector {
         if (gap > tokenNanos() / 2 && timers.nowNanos() >= staleUntilNanos) {
             pauseNanos = gap;
             reported = false;
-            staleUntilNanos = timers.nowNanos() + ring.parameters.joinMs() * NANOS_PER_MS / 2;
+            staleUntilNanos = timers.nowNanos() + ring.parameters.get(JOIN_MS) * NANOS_PER_MS / 2;
         }
     }
 
     private long tokenNanos() {
-        return ring.parameters.tokenMs() * NANOS_PER_MS;
+        return ring.parameters.get(TOKEN_MS) * NANOS_PER_MS;
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.wire.Endian;
@@ -274,7 +276,7 @@ final class Recovery {
         if (timers.isDivergenceArmed()) {
             return;
         }
-        long joinNanos = ring.parameters.joinMs() * NANOS_PER_MS;
+        long joinNanos = ring.parameters.get(JOIN_MS) * NANOS_PER_MS;
         long backOff = joinNanos << Math.min(divergences, MAX_BACK_OFF_SHIFT);
         long jitter = divergences == 0 ? 0 : Math.floorMod(random.nextLong(), joinNanos);
         divergences++;
@@ -322,7 +324,8 @@ final class Recovery {
         ring.leavers.clear();
         ring.state = TotemState.OPERATIONAL;
         ring.isInstalledByAll = false;
-        ring.isFormedAgainAtOnce = timers.nowNanos() - ring.installedNanos < ring.parameters.joinMs() * NANOS_PER_MS;
+        ring.isFormedAgainAtOnce =
+                timers.nowNanos() - ring.installedNanos < ring.parameters.get(JOIN_MS) * NANOS_PER_MS;
         ring.installedNanos = timers.nowNanos();
         stats.operationalEntered++;
         stats.continuousGather = 0;

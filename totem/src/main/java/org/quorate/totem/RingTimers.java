@@ -1,5 +1,12 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.HOLD_MS;
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+import static org.quorate.config.key.TotemKeys.MERGE_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_RETRANSMIT_MS;
+
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 import org.quorate.config.TotemParameters;
@@ -79,7 +86,7 @@ final class RingTimers {
 
     /** Token loss and, with it, the warning. */
     void startTokenLoss() {
-        start(tokenLoss, parameters().tokenMs());
+        start(tokenLoss, parameters().get(TOKEN_MS));
         startTokenWarning();
     }
 
@@ -93,11 +100,11 @@ final class RingTimers {
     }
 
     void startTokenRetransmit() {
-        start(tokenRetransmit, parameters().tokenRetransmitMs());
+        start(tokenRetransmit, parameters().get(TOKEN_RETRANSMIT_MS));
     }
 
     void startHold() {
-        start(hold, parameters().holdMs());
+        start(hold, parameters().get(HOLD_MS));
     }
 
     void cancelHold() {
@@ -106,7 +113,7 @@ final class RingTimers {
 
     void startMergeIfIdle() {
         if (!merge.isArmed()) {
-            start(merge, parameters().mergeMs());
+            start(merge, parameters().get(MERGE_MS));
         }
     }
 
@@ -115,7 +122,7 @@ final class RingTimers {
     }
 
     void startJoin() {
-        start(join, parameters().joinMs());
+        start(join, parameters().get(JOIN_MS));
     }
 
     void startJoinDelay(long nanos) {
@@ -123,7 +130,7 @@ final class RingTimers {
     }
 
     void startConsensus() {
-        start(consensus, parameters().consensusMs());
+        start(consensus, parameters().get(CONSENSUS_MS));
     }
 
     /** Starts or stops the heartbeat after a token. */

@@ -1,5 +1,11 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.CANCEL_TOKEN_HOLD_ON_RETRANSMIT;
+import static org.quorate.config.key.TotemKeys.FAIL_RECV_CONST;
+import static org.quorate.config.key.TotemKeys.MISS_COUNT_CONST;
+import static org.quorate.config.key.TotemKeys.SEQNO_UNCHANGED_CONST;
+import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
+
 import org.jspecify.annotations.Nullable;
 import org.quorate.totem.queue.MessageBuffer;
 import org.quorate.totem.queue.Sequence;
@@ -77,7 +83,7 @@ final class TokenVisit {
         int requestsBefore = token.requestCount();
         int retransmitted = retransmit(token, allowed);
         requestMissing(token);
-        if (ring.parameters.cancelTokenHoldOnRetransmit()
+        if (ring.parameters.isOn(CANCEL_TOKEN_HOLD_ON_RETRANSMIT)
                 && ring.tokenHeld
                 && (requestsBefore > 0 || retransmitted > 0)) {
             ring.tokenHeld = false;
@@ -88,7 +94,7 @@ final class TokenVisit {
         flowControl.account(token, sent);
         updateAru(token);
         ring.aruCount = token.aru == lastAru && token.aruAddr != 0 ? ring.aruCount + 1 : 0;
-        if (ring.aruCount > ring.parameters.failRecvConst() && token.aruAddr == ring.self) {
+        if (ring.aruCount > ring.parameters.get(FAIL_RECV_CONST) && token.aruAddr == ring.self) {
             declareFailure();
         } else {
             passOn(token);
@@ -106,7 +112,7 @@ final class TokenVisit {
             ring.seqUnchanged = 0;
         }
         ring.lastSeq = token.seq;
-        int limit = ring.parameters.seqnoUnchangedConst();
+        int limit = ring.parameters.get(SEQNO_UNCHANGED_CONST);
         boolean representative = ring.isRepresentative();
         ring.tokenHeld = representative ? ring.seqUnchanged > limit : ring.seqUnchanged >= limit;
         forward = !(representative && ring.tokenHeld);
@@ -181,7 +187,7 @@ final class TokenVisit {
         }
         for (int seq = ring.aru + 1; !token.isRequestListFull() && queue.isInRange(seq); seq++) {
             if (!queue.contains(seq)
-                    && queue.countMiss(seq) >= ring.parameters.missCountConst()
+                    && queue.countMiss(seq) >= ring.parameters.get(MISS_COUNT_CONST)
                     && !token.requests(seq)) {
                 token.addRequest(ring.ringId, seq);
             }
@@ -195,7 +201,7 @@ final class TokenVisit {
 
     /** Nothing may be numbered that the window of a slow member cannot hold (spec 20 §5.1 step 13). */
     private int boundByWindow(OrfToken token, int allowed) {
-        int limit = ring.lastReleased + SortQueue.WINDOW - allowed - ring.parameters.windowSize();
+        int limit = ring.lastReleased + SortQueue.WINDOW - allowed - ring.parameters.get(WINDOW_SIZE);
         return Sequence.lt(limit, token.seq) ? 0 : allowed;
     }
 

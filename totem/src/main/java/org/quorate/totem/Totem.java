@@ -1,5 +1,10 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+import static org.quorate.config.key.TotemKeys.NETMTU;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Log;
@@ -89,7 +94,7 @@ public final class Totem {
         assembly = new Assembly(above, this.log, stats);
         ordering = new Ordering(ring, this.log, pool, assembly);
         queues = new SendQueues(ring, pool, this.log);
-        packing = new Packing(below.packingMtu(parameters.netMtu()), ring, pool, queues, stats);
+        packing = new Packing(below.packingMtu(parameters.get(NETMTU)), ring, pool, queues, stats);
         queues.onSwitch(packing::flushBeforeSwitch);
         configurations = new Configurations(assembly, above);
         recovery = new Recovery(
@@ -120,7 +125,7 @@ public final class Totem {
                 this.log,
                 above);
         this.log.debug("waiting_trans_ack changed to %d", 1);
-        this.log.parameters(parameters, Packing.effectiveMtu(parameters.netMtu()), true);
+        this.log.parameters(parameters, Packing.effectiveMtu(parameters.get(NETMTU)), true);
     }
 
     /** Shows one observer what this end of the ring sends and delivers from now on. */
@@ -162,8 +167,8 @@ public final class Totem {
     /** Other parameters from now on; a running timer keeps its duration until it is started again. */
     public void reconfigure(TotemParameters parameters) {
         ring.parameters = parameters;
-        packing.setMtu(transport.packingMtu(parameters.netMtu()));
-        log.parameters(parameters, Packing.effectiveMtu(parameters.netMtu()), false);
+        packing.setMtu(transport.packingMtu(parameters.get(NETMTU)));
+        log.parameters(parameters, Packing.effectiveMtu(parameters.get(NETMTU)), false);
     }
 
     /** Acts as if the token had been lost (cmap {@code runtime.force_gather}). */
@@ -542,7 +547,7 @@ public final class Totem {
     private boolean admitsOutsiders() {
         return ring.isInstalledByAll
                 && (!ring.isFormedAgainAtOnce
-                        || timers.nowNanos() - ring.installedNanos >= ring.parameters.joinMs() * NANOS_PER_MS);
+                        || timers.nowNanos() - ring.installedNanos >= ring.parameters.get(JOIN_MS) * NANOS_PER_MS);
     }
 
     private boolean isOfFormingRing(MembJoin join) {
@@ -615,12 +620,12 @@ public final class Totem {
                 log.notice(
                         "A processor failed, forming new configuration: token timed out (%dms), waiting %dms for"
                                 + " consensus.",
-                        ring.parameters.tokenMs(), ring.parameters.consensusMs());
+                        ring.parameters.get(TOKEN_MS), ring.parameters.get(CONSENSUS_MS));
                 membership.enterGather(GatherReason.TOKEN_LOST_IN_OPERATIONAL);
                 stats.operationalTokenLost++;
             }
             case GATHER -> {
-                log.debug("The consensus timeout expired (%dms).", ring.parameters.consensusMs());
+                log.debug("The consensus timeout expired (%dms).", ring.parameters.get(CONSENSUS_MS));
                 membership.consensusExpired();
                 membership.enterGather(GatherReason.CONSENSUS_EXPIRED);
                 stats.gatherTokenLost++;

@@ -21,7 +21,7 @@ public interface TotemTransport {
      * The size that takes the place of {@code netmtu} when messages are packed, so that what this node sends can be smaller than what it
      * takes from others.
      *
-     * @param configured bytes, as in {@link org.quorate.config.TotemParameters#netMtu}
+     * @param configured bytes, as in {@code totem.netmtu}
      */
     default int packingMtu(int configured) {
         return configured;

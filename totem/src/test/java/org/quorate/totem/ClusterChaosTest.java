@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.config.TotemParameters;
+import org.quorate.config.key.TotemKeys;
 
 /** Clusters under seeded faults: whatever happens, the rules of extended virtual synchrony hold and in the end there is one ring. */
 class ClusterChaosTest {
@@ -44,8 +45,17 @@ class ClusterChaosTest {
         }
 
         static TotemParameters fast() {
-            return new TotemParameters(
-                    300, 75, 71, 4, 46, 30, 0, 360, 60, 1000, 200, 30, 0, 50, 50, 17, 5, false, 65536);
+            return TotemParameters.of(
+                    2,
+                    Map.of(
+                            TotemKeys.TOKEN_MS,
+                            300,
+                            TotemKeys.JOIN_MS,
+                            30,
+                            TotemKeys.MERGE_MS,
+                            60,
+                            TotemKeys.FAIL_RECV_CONST,
+                            200));
         }
 
         void steps(int steps) {

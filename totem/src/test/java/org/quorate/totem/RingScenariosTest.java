@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.config.TotemParameters;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MembJoin;
@@ -149,7 +151,8 @@ class RingScenariosTest {
     void aNodeThatCannotReceiveAccusesItself() {
         VirtualCluster cluster = new VirtualCluster(5);
         for (int id = 1; id <= 3; id++) {
-            cluster.add(id, withFailRecv(20)).start();
+            cluster.add(id, TotemParameters.of(3, Map.of(TotemKeys.FAIL_RECV_CONST, 20)))
+                    .start();
         }
         assertThat(cluster.runUntil(cluster::isRingOfAll, 30_000)).isTrue();
         cluster.filter = (from, to, packet) ->
@@ -163,30 +166,6 @@ class RingScenariosTest {
         cluster.filter = (from, to, packet) -> true;
         assertThat(cluster.runUntil(cluster::isRingOfAll, 20_000)).isTrue();
         assertThat(cluster.node(1).messages()).containsExactly("1:unheard");
-    }
-
-    private static TotemParameters withFailRecv(int failRecv) {
-        TotemParameters p = VirtualCluster.parameters(3);
-        return new TotemParameters(
-                p.tokenMs(),
-                75,
-                p.tokenRetransmitMs(),
-                4,
-                p.holdMs(),
-                50,
-                0,
-                p.consensusMs(),
-                200,
-                1000,
-                failRecv,
-                30,
-                0,
-                50,
-                50,
-                17,
-                5,
-                false,
-                65536);
     }
 
     @Test

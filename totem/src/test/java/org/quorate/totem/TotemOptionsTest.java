@@ -1,6 +1,10 @@
 package org.quorate.totem;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.config.key.TotemKeys.HOLD_MS;
+import static org.quorate.config.key.TotemKeys.MAX_NETWORK_DELAY_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_RETRANSMIT_MS;
 
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.config.TotemParameters;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.MessageType;
 
@@ -15,30 +20,6 @@ import org.quorate.totem.wire.MessageType;
 class TotemOptionsTest {
     private static final int NODES = 3;
     private static final TotemParameters PLAIN = VirtualCluster.parameters(NODES);
-
-    private static TotemParameters with(
-            int sendJoinMs, int seqnoUnchangedConst, int heartbeatFailures, boolean cancelHoldOnRetransmit) {
-        return new TotemParameters(
-                PLAIN.tokenMs(),
-                PLAIN.tokenWarningPercent(),
-                PLAIN.tokenRetransmitMs(),
-                PLAIN.retransmitsBeforeLoss(),
-                PLAIN.holdMs(),
-                PLAIN.joinMs(),
-                sendJoinMs,
-                PLAIN.consensusMs(),
-                PLAIN.mergeMs(),
-                PLAIN.downcheckMs(),
-                PLAIN.failRecvConst(),
-                seqnoUnchangedConst,
-                heartbeatFailures,
-                PLAIN.maxNetworkDelayMs(),
-                PLAIN.windowSize(),
-                PLAIN.maxMessages(),
-                PLAIN.missCountConst(),
-                cancelHoldOnRetransmit,
-                PLAIN.netMtu());
-    }
 
     private static VirtualCluster ring(TotemParameters parameters) {
         VirtualCluster cluster = new VirtualCluster(NODES);
@@ -51,7 +32,7 @@ class TotemOptionsTest {
     }
 
     private static TotemParameters heartbeat(int failures) {
-        return with(PLAIN.sendJoinMs(), PLAIN.seqnoUnchangedConst(), failures, false);
+        return TotemParameters.of(NODES, Map.of(TotemKeys.HEARTBEAT_FAILURES_ALLOWED, failures));
     }
 
     // ---- heartbeat_failures_allowed
@@ -59,7 +40,7 @@ class TotemOptionsTest {
     @Test
     void theHeartbeatNoticesACrashBeforeTheTokenTimeout() {
         int failures = 2;
-        int timeoutMs = failures * PLAIN.tokenRetransmitMs() + PLAIN.maxNetworkDelayMs();
+        int timeoutMs = failures * PLAIN.get(TOKEN_RETRANSMIT_MS) + PLAIN.get(MAX_NETWORK_DELAY_MS);
         VirtualCluster cluster = ring(heartbeat(failures));
         assertThat(cluster.node(1).log).contains("total heartbeat_timeout (" + timeoutMs + " ms)");
         long crashed = cluster.nowNanos();
@@ -68,8 +49,8 @@ class TotemOptionsTest {
                 .isTrue();
         long noticedMs = (cluster.nowNanos() - crashed) / VirtualCluster.MS;
         // seen at corosync 3.1.7 in an idle ring: a token that is held then still passes this node once
-        assertThat(noticedMs).isBetween((long) timeoutMs - PLAIN.holdMs(), timeoutMs + PLAIN.holdMs() + 1L);
-        assertThat(timeoutMs + PLAIN.holdMs()).isLessThan(PLAIN.tokenMs() - PLAIN.tokenRetransmitMs());
+        assertThat(noticedMs).isBetween((long) timeoutMs - PLAIN.get(HOLD_MS), timeoutMs + PLAIN.get(HOLD_MS) + 1L);
+        assertThat(timeoutMs + PLAIN.get(HOLD_MS)).isLessThan(PLAIN.get(TOKEN_MS) - PLAIN.get(TOKEN_RETRANSMIT_MS));
         assertThat(cluster.runUntil(() -> cluster.isRingOf(1, 2), 20_000)).isTrue();
         assertThat(cluster.node(2).log).contains("HeartBeat Timer expired Invoking token loss mechanism in state 1 ");
     }
@@ -93,7 +74,7 @@ class TotemOptionsTest {
         assertThat(cluster.runUntil(() -> cluster.node(2).totem().state() == TotemState.GATHER, 20_000))
                 .isTrue();
         assertThat((cluster.nowNanos() - crashed) / VirtualCluster.MS)
-                .isGreaterThan(PLAIN.tokenMs() - PLAIN.tokenRetransmitMs());
+                .isGreaterThan(PLAIN.get(TOKEN_MS) - PLAIN.get(TOKEN_RETRANSMIT_MS));
         assertThat(cluster.node(2).log).noneMatch(line -> line.startsWith("HeartBeat Timer expired"));
     }
 
@@ -111,7 +92,7 @@ class TotemOptionsTest {
             return true;
         };
         for (int id = 1; id <= NODES; id++) {
-            cluster.add(id, with(boundMs, PLAIN.seqnoUnchangedConst(), 0, false))
+            cluster.add(id, TotemParameters.of(NODES, Map.of(TotemKeys.SEND_JOIN_MS, boundMs)))
                     .start();
         }
         assertThat(cluster.runUntil(cluster::isRingOfAll, 30_000)).isTrue();
@@ -127,7 +108,7 @@ class TotemOptionsTest {
     void aHeldTokenIsLetGoForARetransmission() {
         long heldMs = msToRepair(false);
         long releasedMs = msToRepair(true);
-        assertThat(releasedMs).isLessThan(heldMs - PLAIN.holdMs() / 2);
+        assertThat(releasedMs).isLessThan(heldMs - PLAIN.get(HOLD_MS) / 2);
     }
 
     /**
@@ -135,7 +116,13 @@ class TotemOptionsTest {
      * the request has to go past node 1, which holds the token.
      */
     private static long msToRepair(boolean cancelHold) {
-        VirtualCluster cluster = ring(with(0, 1, 0, cancelHold));
+        VirtualCluster cluster = ring(TotemParameters.of(
+                NODES,
+                Map.of(
+                        TotemKeys.SEQNO_UNCHANGED_CONST,
+                        1,
+                        TotemKeys.CANCEL_TOKEN_HOLD_ON_RETRANSMIT,
+                        cancelHold ? 1 : 0)));
         Set<Integer> lost = new TreeSet<>();
         cluster.filter = (from, to, packet) ->
                 from != 2 || Header.type(packet, 0) != MessageType.MCAST.number() || !lost.add(to);

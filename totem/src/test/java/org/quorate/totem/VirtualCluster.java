@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -62,28 +63,7 @@ final class VirtualCluster {
     }
 
     static TotemParameters parameters(int nodes) {
-        int token = 3000 + Math.max(0, nodes - 2) * 650;
-        int retransmit = (int) (token / 4.2);
-        return new TotemParameters(
-                token,
-                75,
-                retransmit,
-                4,
-                (int) (retransmit * 0.8 - 10),
-                50,
-                0,
-                (int) (1.2 * token),
-                200,
-                1000,
-                2500,
-                30,
-                0,
-                50,
-                50,
-                17,
-                5,
-                false,
-                65536);
+        return TotemParameters.of(nodes, Map.of());
     }
 
     VirtualNode add(int id, TotemParameters parameters) {

@@ -27,10 +27,13 @@ public final class StateJson {
                 "quorate.cmap-entry", JsonNodeFactory.instance.objectNode().put("key", key), StatusJson.toJson(value));
     }
 
+    /** A document with nothing but its head. */
+    public static ObjectNode begin(String schema) {
+        return JsonNodeFactory.instance.objectNode().put("schema", schema).put("version", VERSION);
+    }
+
     static String headed(String schema, ObjectNode... parts) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("schema", schema);
-        json.put("version", VERSION);
+        ObjectNode json = begin(schema);
         for (ObjectNode part : parts) {
             json.setAll(part);
         }

@@ -12,6 +12,8 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.Keys;
 
 /** Stores one corosync.conf in a map: every section as it is read, with the special rules of spec 50 §3.4. */
 final class ConfigurationStore {
@@ -208,7 +210,8 @@ final class ConfigurationStore {
 
     /** The value of the key at {@code path}, which errors call {@code shownKey}. */
     private CmapValue typed(String path, String value, String shownKey) throws ConfSyntaxException {
-        String refusal = TypedKey.refusal(path, value);
+        Key described = Keys.find(path);
+        String refusal = described == null ? null : described.refusal(value);
         if (refusal != null) {
             throw error(refusal);
         }
@@ -221,14 +224,14 @@ final class ConfigurationStore {
             }
             return CmapValue.u8(dscp);
         }
-        CmapType type = TypedKey.number(path);
-        return type == null ? ByteText.value(value) : number(type, shownKey, value);
+        CmapType type = described == null ? CmapType.STRING : described.type();
+        return type == CmapType.STRING ? ByteText.value(value) : number(type, shownKey, value);
     }
 
     private CmapValue number(CmapType type, String shownKey, String value) throws ConfSyntaxException {
-        CmapValue number = TypedKey.parse(type, value);
+        CmapValue number = NumberText.parse(type, value);
         if (number == null) {
-            throw error(ByteText.display(TypedKey.refusal(type, shownKey, value)));
+            throw error(ByteText.display(NumberText.refusal(type, shownKey, value)));
         }
         return number;
     }

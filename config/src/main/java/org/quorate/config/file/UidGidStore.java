@@ -63,7 +63,7 @@ final class UidGidStore {
     }
 
     private static boolean isNumber(String value) {
-        return TypedKey.parse(CmapType.U32, value) != null;
+        return NumberText.parse(CmapType.U32, value) != null;
     }
 
     private int number(String value) throws ConfSyntaxException {

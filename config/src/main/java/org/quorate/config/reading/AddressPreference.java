@@ -2,9 +2,7 @@ package org.quorate.config.reading;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.config.Transport;
 
 /** {@code totem.ip_version}: which address of a name is taken (spec 50 §5.3). */
 public enum AddressPreference {
@@ -21,14 +19,14 @@ public enum AddressPreference {
         this.keyword = keyword;
     }
 
-    /** The configured preference, or the transport's own. */
-    static AddressPreference of(@Nullable String keyword, Transport transport) {
+    /** @param keyword as the parser has let it pass */
+    static AddressPreference of(String keyword) {
         for (AddressPreference preference : values()) {
             if (preference.keyword.equals(keyword)) {
                 return preference;
             }
         }
-        return transport == Transport.UDP ? IPV4 : IPV6_4;
+        throw new IllegalArgumentException("no ip_version: " + keyword);
     }
 
     Optional<IpAddress> choose(List<IpAddress> addresses) {

@@ -66,7 +66,7 @@ public final class ConfigurationReader {
         }
         reading.publish(map);
         RunningConfiguration running =
-                new RunningConfiguration(reading.toConfiguration(map), logging, system, reading.addressPreference());
+                new RunningConfiguration(reading.toConfiguration(), logging, system, reading.addressPreference());
         return new ConfigurationResult.Accepted(running, map, notices);
     }
 

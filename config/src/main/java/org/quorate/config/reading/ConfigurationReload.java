@@ -26,6 +26,8 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
 import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.key.Keys;
+import org.quorate.config.key.Reload;
 import org.quorate.config.logging.LoggingConfiguration;
 import org.quorate.config.logging.LoggingException;
 import org.quorate.config.logging.LoggingReader;
@@ -48,34 +50,10 @@ public final class ConfigurationReload {
             List.of("logging.", "totem.", "nodelist.", "quorum.", "uidgid.config.", "nozzle.");
 
     /** Keys that cannot change at run time, in the order their notices are given (spec 50 §8.3). */
-    private static final List<String> FIXED = List.of(
-            "totem.version",
-            "totem.threads",
-            "totem.ip_version",
-            "totem.ip_dscp",
-            "totem.rrp_mode",
-            "totem.netmtu",
-            "totem.transport",
-            "totem.cluster_name",
-            "quorum.provider",
-            "system.move_to_root_cgroup",
-            "system.allow_knet_handle_fallback",
-            "system.sched_rr",
-            "system.priority",
-            "system.qb_ipc_type",
-            "system.state_dir");
+    private static final List<String> FIXED = Keys.paths(Reload.FIXED);
 
     /** Keys whose new value gets into the map but not into effect (spec 50 §4: S); the original says nothing of it. */
-    private static final List<String> AT_START = List.of(
-            "totem.link_mode",
-            "totem.clear_node_high_bit",
-            "quorum.wait_for_all",
-            "quorum.last_man_standing",
-            "quorum.last_man_standing_window",
-            "quorum.auto_tie_breaker",
-            "quorum.auto_tie_breaker_node",
-            "quorum.allow_downscale",
-            "quorum.expected_votes_tracking");
+    private static final List<String> AT_START = Keys.paths(Reload.STORED);
 
     private final HostEnvironment host;
     private final Cmap live;

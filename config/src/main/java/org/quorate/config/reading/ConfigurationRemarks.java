@@ -14,7 +14,6 @@ import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.config.cmap.CmapType;
 
 /**
  * What a valid configuration says and does not get: each as a warning that names the remedy. The original is silent. For a start, for
@@ -62,7 +61,7 @@ public final class ConfigurationRemarks {
         if (!matcher.matches() || key.equals(RING_NUMBER)) {
             return null;
         }
-        String meant = KnownKeys.meantBy(matcher.group(1), matcher.group(2));
+        String meant = MisspeltKey.meantBy(matcher.group(1), matcher.group(2));
         return meant == null ? null : key + " is not known and has no effect; is " + meant + " meant?";
     }
 
@@ -118,11 +117,6 @@ public final class ConfigurationRemarks {
             texts.add(
                     "nozzle has no effect: there is no network device through the ring here. Remove the section, or run"
                             + " corosync where the device is needed");
-        }
-        if (map.getInteger("totem.heartbeat_failures_allowed", CmapType.U32, 0) != 0) {
-            texts.add(
-                    "totem.heartbeat_failures_allowed has no effect: a lost token is noticed after totem.token. Lower that to"
-                            + " notice it earlier");
         }
         return texts;
     }

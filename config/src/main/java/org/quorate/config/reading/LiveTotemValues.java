@@ -7,6 +7,8 @@ import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.TotemKeys;
 
 /**
  * Derives everything again after a client changed a {@code totem.*} key in the running map (spec 50 §9). Ping timers follow the
@@ -22,7 +24,7 @@ public record LiveTotemValues(
         int nodes = (int) cluster.members().stream()
                 .filter(member -> member.address(0).isPresent())
                 .count();
-        VolatileValues values = VolatileValues.derive(live, nodes);
+        KeyValues values = KeyValues.of(live, nodes);
         List<LinkParameters> links = new ArrayList<>();
         for (LinkParameters old : cluster.knet().links()) {
             LinkReading link = new LinkReading(old.link());
@@ -30,19 +32,18 @@ public record LiveTotemValues(
             link.priority = old.priority();
             link.sctp = old.sctp();
             link.multicast = old.multicast();
-            link.readHeartbeat(live);
-            links.add(link.parameters(values.token()).withEarlierPorts(old.earlierPorts()));
+            links.add(link.parameters(values).withEarlierPorts(old.earlierPorts()));
         }
-        KnetParameters knet =
-                values.knet(cluster.knet().linkMode(), links, cluster.knet().crypto());
-        values.publish(live);
+        KnetParameters knet = KnetParameters.of(
+                values, cluster.knet().linkMode(), links, cluster.knet().crypto());
+        values.publish(TotemKeys.TOTEM);
         links.forEach(link -> LinkReading.publish(link, live));
         ClusterConfiguration next = new ClusterConfiguration(
                 cluster.clusterName(),
                 cluster.transport(),
                 cluster.localNodeId(),
                 cluster.members(),
-                values.totem(cluster.totem().netMtu()),
+                cluster.totem().changedTo(values),
                 knet,
                 cluster.ipDscp());
         return new LiveTotemValues(next, TotemValidation.values(values));

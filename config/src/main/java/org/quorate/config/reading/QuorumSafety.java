@@ -2,7 +2,8 @@ package org.quorate.config.reading;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.config.cmap.CmapType;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.QuorumKeys;
 
 /**
  * Refuses quorum options with which both halves of a split cluster can be quorate, though the original takes them:
@@ -26,11 +27,12 @@ public final class QuorumSafety {
         if (!"corosync_votequorum".equals(map.getString("quorum.provider"))) {
             return null;
         }
-        boolean tieBreaker = isSet(map, "auto_tie_breaker");
+        KeyValues values = KeyValues.of(map);
+        boolean tieBreaker = values.isOn(QuorumKeys.AUTO_TIE_BREAKER);
         // Together with auto_tie_breaker the original switches two_node off.
-        if (isSet(map, "two_node") && !tieBreaker && !isAllowed(map, "allow_unsafe_two_node")) {
+        if (values.isOn(QuorumKeys.TWO_NODE) && !tieBreaker && !values.isOn(QuorumKeys.ALLOW_UNSAFE_TWO_NODE)) {
             long nodes = NodeEntry.all(map).size();
-            long votes = Math.max(nodes, map.getInteger("quorum.expected_votes", CmapType.U32, 0));
+            long votes = Math.max(nodes, values.number(QuorumKeys.EXPECTED_VOTES));
             if (votes > TWO_NODES) {
                 return "quorum.two_node is for clusters of two nodes, but there are " + votes
                         + ": both halves of a split cluster could be quorate. Remove two_node, or set"
@@ -40,21 +42,13 @@ public final class QuorumSafety {
         String list = map.getString("quorum.auto_tie_breaker_node");
         if (tieBreaker
                 && isListOfSeveral(list)
-                && !isSet(map, "wait_for_all")
-                && !isAllowed(map, "allow_unsafe_auto_tie_breaker")) {
+                && !values.isOn(QuorumKeys.WAIT_FOR_ALL)
+                && !values.isOn(QuorumKeys.ALLOW_UNSAFE_AUTO_TIE_BREAKER)) {
             return "quorum.auto_tie_breaker_node with a list of nodes needs quorum.wait_for_all: 1, else both halves of a"
                     + " cluster that starts split could be quorate. Set wait_for_all, or set"
                     + " quorum.allow_unsafe_auto_tie_breaker: yes to run like corosync.";
         }
         return null;
-    }
-
-    private static boolean isSet(Cmap map, String key) {
-        return map.getInteger("quorum." + key, CmapType.U8, 0) != 0;
-    }
-
-    private static boolean isAllowed(Cmap map, String key) {
-        return "yes".equals(map.getString("quorum." + key));
     }
 
     private static boolean isListOfSeveral(@Nullable String list) {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
@@ -14,14 +13,15 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.MulticastParameters;
 import org.quorate.config.Transport;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.LinkKeys;
+import org.quorate.config.key.TotemKeys;
 
 /** Reads totem, interface and nodelist keys in the original's order, so that the first error is the same (spec 50 §5.3). */
 final class TotemReader {
     private static final String INTERFACE = "totem.interface.";
-    private static final int FIRST_PORT = 5405;
     private static final int LINK_MODE_BYTES = 64;
     private static final int MAX_KNET_NODE_ID = 65535;
 
@@ -58,13 +58,13 @@ final class TotemReader {
      */
     static TotemReading read(Cmap map, HostEnvironment host, List<ConfigurationNotice> notices)
             throws RefusedException {
-        Transport transport = transport(map.getString("totem.transport"));
+        Transport transport = transport(KeyValues.of(map).text(TotemKeys.TRANSPORT));
         CryptoParameters crypto = CryptoReader.read(map, host);
         String mode = map.getString("totem.link_mode");
         if (mode != null && mode.getBytes(StandardCharsets.UTF_8).length >= LINK_MODE_BYTES) {
             throw new RefusedException("totem.link_mode is too long");
         }
-        AddressPreference preference = AddressPreference.of(map.getString("totem.ip_version"), transport);
+        AddressPreference preference = AddressPreference.of(KeyValues.of(map).text(TotemKeys.IP_VERSION));
         TotemReader reader = new TotemReader(map, host, transport, preference, notices);
         TotemReading reading = reader.readTopology(true).withCrypto(crypto);
         reader.warn();
@@ -85,10 +85,7 @@ final class TotemReader {
         return new TotemReader(map, host, transport, preference, notices).readTopology(false);
     }
 
-    private static Transport transport(@Nullable String keyword) throws RefusedException {
-        if (keyword == null) {
-            return Transport.KNET;
-        }
+    private static Transport transport(String keyword) throws RefusedException {
         for (Transport transport : Transport.values()) {
             if (transport.keyword().equals(keyword)) {
                 return transport;
@@ -116,15 +113,13 @@ final class TotemReader {
         for (NodeEntry entry : entries) {
             readNode(entry, nodes);
         }
-        VolatileValues values =
-                VolatileValues.derive(map, links.getFirst().members.size());
-        String mode = map.getString("totem.link_mode");
+        KeyValues values = KeyValues.of(map, links.getFirst().members.size());
         return new TotemReading(
                 transport,
                 CryptoParameters.NONE,
-                mode == null ? "passive" : mode,
+                values.text(TotemKeys.LINK_MODE),
                 map.getString("totem.cluster_name"),
-                (int) map.getInteger("totem.version", CmapType.U32, 0),
+                values.integer(TotemKeys.VERSION),
                 preference,
                 local,
                 localNodeId,
@@ -203,10 +198,10 @@ final class TotemReader {
                     .resolve(multicast)
                     .orElseThrow(() -> new RefusedException("failed to parse mcast address '" + multicast + "'"));
         }
-        link.broadcast = "yes".equals(map.getString(prefix + "broadcast"));
-        link.ttl = (int) map.getInteger(prefix + "ttl", CmapType.U8, 1);
-        link.priority = (int) map.getInteger(prefix + "knet_link_priority", CmapType.U8, 1);
-        link.readHeartbeat(map);
+        KeyValues values = KeyValues.of(map).at(link.link);
+        link.broadcast = values.isOn(LinkKeys.BROADCAST);
+        link.ttl = values.integer(LinkKeys.TTL);
+        link.priority = values.integer(LinkKeys.PRIORITY);
         String knetTransport = map.getString(prefix + "knet_transport");
         if (knetTransport != null) {
             link.sctp = switch (knetTransport) {
@@ -220,10 +215,7 @@ final class TotemReader {
     /** Fills in the port and multicast address a link of this transport has by itself (spec 50 §4.2, §5.4). */
     private void complete(LinkReading link) {
         String prefix = INTERFACE + link.link + '.';
-        int step = transport == Transport.UDP && link.broadcast ? 2 : 1;
-        int ownPort = FIRST_PORT + step * link.link;
-        int port = (int) map.getInteger(prefix + "mcastport", CmapType.U16, ownPort);
-        link.port = port == 0 ? ownPort : port;
+        link.port = KeyValues.of(map).at(link.link).integer(LinkKeys.MCASTPORT);
         notices.add(new ConfigurationNotice(Subsystem.TOTEM, Level.DEBUG, "Configuring link " + link.link + " params"));
         if (transport != Transport.UDP) {
             return;
@@ -274,7 +266,7 @@ final class TotemReader {
     private int generatedNodeId(NodeEntry entry, IpAddress address) {
         byte[] bytes = address.toBytes();
         int id = (bytes[0] & 0xFF) << 24 | (bytes[1] & 0xFF) << 16 | (bytes[2] & 0xFF) << 8 | (bytes[3] & 0xFF);
-        if ("yes".equals(map.getString("totem.clear_node_high_bit"))) {
+        if (KeyValues.of(map).isOn(TotemKeys.CLEAR_NODE_HIGH_BIT)) {
             id &= Integer.MAX_VALUE;
         }
         map.set(NodeEntry.key(entry.position(), "nodeid"), CmapValue.u32(id));

@@ -11,9 +11,11 @@ import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkMode;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
+import org.quorate.config.TotemParameters;
 import org.quorate.config.Transport;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.config.cmap.CmapType;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.TotemKeys;
 
 /**
  * Everything the totem part of a configuration says, read and derived but not yet validated.
@@ -35,7 +37,7 @@ record TotemReading(
         List<LinkReading> links,
         List<Node> nodes,
         boolean everyNodeNamed,
-        VolatileValues values) {
+        KeyValues values) {
     /** A node with its id, configured or generated, and its resolved addresses by link. */
     record Node(int position, int nodeId, @Nullable String name, List<Optional<IpAddress>> addresses) {}
 
@@ -61,14 +63,12 @@ record TotemReading(
 
     /** Publishes what was derived, all at once: timeouts, ping timers. */
     void publish(Cmap map) {
-        values.publish(map);
+        values.publish(TotemKeys.TOTEM);
         linkParameters().forEach(link -> LinkReading.publish(link, map));
     }
 
     private List<LinkParameters> linkParameters() {
-        return configuredLinks().stream()
-                .map(link -> link.parameters(values.token()))
-                .toList();
+        return configuredLinks().stream().map(link -> link.parameters(values)).toList();
     }
 
     private List<Member> members() {
@@ -79,31 +79,32 @@ record TotemReading(
     }
 
     /** The configuration of a valid reading. */
-    ClusterConfiguration toConfiguration(Cmap map) {
+    ClusterConfiguration toConfiguration() {
         LinkMode mode = modeOrNull(linkMode);
-        KnetParameters knet = values.knet(mode == null ? LinkMode.PASSIVE : mode, linkParameters(), crypto);
+        KnetParameters knet =
+                KnetParameters.of(values, mode == null ? LinkMode.PASSIVE : mode, linkParameters(), crypto);
         return new ClusterConfiguration(
                 clusterName,
                 transport,
                 localNodeId,
                 members(),
-                values.totem(VolatileValues.netMtu(map, transport)),
+                TotemParameters.of(values),
                 knet,
-                (int) map.getInteger("totem.ip_dscp", CmapType.U8, 0));
+                values.integer(TotemKeys.IP_DSCP));
     }
 
-    /** As {@link #toConfiguration(Cmap)}, with what cannot change at run time as it was. */
+    /** As {@link #toConfiguration()}, with what cannot change at run time as it was. */
     ClusterConfiguration toConfiguration(ClusterConfiguration running) {
         List<LinkParameters> links = linkParameters().stream()
                 .map(link -> WorkingLinks.of(link, nodes, running))
                 .toList();
-        KnetParameters knet = values.knet(running.knet().linkMode(), links, crypto);
+        KnetParameters knet = KnetParameters.of(values, running.knet().linkMode(), links, crypto);
         return new ClusterConfiguration(
                 running.clusterName(),
                 transport,
                 localNodeId,
                 members(),
-                values.totem(running.totem().netMtu()),
+                running.totem().changedTo(values),
                 knet,
                 running.ipDscp());
     }

@@ -6,12 +6,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.Transport;
+import org.quorate.config.key.KeyValues;
 
 /** The checks of spec 50 §5.5 in their order; each returns the text of the first violation, complete, or {@code null}. */
 final class TotemValidation {
     private static final String PREFIX = "parse error in config: ";
-    private static final int MIN_TIMEOUT_MS = 30;
-    private static final int MIN_HOLD_MS = 14;
     private static final int REQUIRED_VERSION = 2;
 
     private TotemValidation() {}
@@ -104,35 +103,10 @@ final class TotemValidation {
         return null;
     }
 
-    /** Rows 13 to 22. Compared without sign, and two of them shown with one, as the original does. */
-    static @Nullable String values(VolatileValues values) {
-        boolean shortRetransmit = Integer.compareUnsigned(values.tokenRetransmit(), MIN_TIMEOUT_MS) < 0;
-        return first(List.of(
-                () -> tooShort("max_network_delay", values.maxNetworkDelay(), MIN_TIMEOUT_MS),
-                () -> tooShort("token timeout", values.token(), MIN_TIMEOUT_MS),
-                () -> Integer.compareUnsigned(values.tokenWarning(), 100) <= 0
-                        ? null
-                        : PREFIX + "The token warning parameter (" + values.tokenWarning()
-                                + "%) must be between 0 (disabled) and 100.",
-                () -> shortRetransmit && !values.tokenRetransmitConfigured()
-                        ? PREFIX + "Not appropriate token or token_retransmits_before_loss_const value set"
-                        : tooShort("token retransmit timeout", values.tokenRetransmit(), MIN_TIMEOUT_MS),
-                () -> tooShort("token hold timeout", values.hold(), MIN_HOLD_MS),
-                () -> tooShort("join timeout", values.join(), MIN_TIMEOUT_MS),
-                () -> tooShort("consensus timeout", values.consensus(), MIN_TIMEOUT_MS),
-                () -> Integer.compareUnsigned(values.consensus(), values.join()) >= 0
-                        ? null
-                        : PREFIX + "The consensus timeout parameter (" + values.consensus()
-                                + " ms) may not be less than join timeout (" + values.join() + " ms).",
-                () -> tooShort("merge timeout", values.merge(), MIN_TIMEOUT_MS),
-                () -> tooShort("downcheck timeout", values.downcheck(), MIN_TIMEOUT_MS)));
-    }
-
-    private static @Nullable String tooShort(String what, int value, int minimum) {
-        return Integer.compareUnsigned(value, minimum) >= 0
-                ? null
-                : PREFIX + "The " + what + " parameter (" + Integer.toUnsignedString(value)
-                        + " ms) may not be less than (" + minimum + " ms).";
+    /** Rows 13 to 22. */
+    static @Nullable String values(KeyValues values) {
+        String violation = values.violation();
+        return violation == null ? null : PREFIX + violation;
     }
 
     private static @Nullable String links(TotemReading reading) {

@@ -40,7 +40,6 @@ class ConfigurationRemarksTest {
                 "interface {;ringnumber: 1;mcastport: 5500;}  || totem.interface.ringnumber is not known",
                 "tokn: 5000                                   || totem.tokn is not known and has no effect; is token meant?",
                 "token_retransmits_before_loss: 10            || `totem.token_retransmits_before_loss is not known`",
-                "heartbeat_failures_allowed: 3                || totem.heartbeat_failures_allowed has no effect",
                 "| nozzle {;name: nz0;}                        | nozzle has no effect",
                 "| quorum {;expected-votes: 2;}                | quorum.expected-votes is not known and has no effect; is expected_votes meant?"
             })

@@ -1,6 +1,7 @@
 package org.quorate.config.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -131,7 +132,7 @@ class RecordedReloadsTest {
         running = new RunningConfiguration(
                 values.cluster(), running.logging(), running.system(), running.addressPreference());
         assertThat(values.violation()).isNull();
-        assertThat(running.cluster().totem().tokenMs()).isEqualTo(5650);
+        assertThat(running.cluster().totem().get(TOKEN_MS)).isEqualTo(5650);
         assertPingTimersFollowToken();
         live.set("totem.token", CmapValue.u32(5));
         live.set("totem.token_coefficient", CmapValue.u32(0));
@@ -162,7 +163,7 @@ class RecordedReloadsTest {
         for (LinkParameters link : cluster.knet().links()) {
             String prefix = "totem.interface." + link.link() + ".knet_ping_";
             long timeout = live.getInteger(
-                    prefix + "timeout", CmapType.U32, cluster.totem().tokenMs() / 2);
+                    prefix + "timeout", CmapType.U32, cluster.totem().get(TOKEN_MS) / 2);
             assertThat(link.pingTimeoutMs()).isEqualTo((int) timeout);
             assertThat(live.getInteger("runtime.config." + prefix + "timeout", CmapType.U32, 0))
                     .isEqualTo(timeout);

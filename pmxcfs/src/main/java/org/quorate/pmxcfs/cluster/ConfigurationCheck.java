@@ -1,5 +1,8 @@
 package org.quorate.pmxcfs.cluster;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,7 +178,7 @@ final class ConfigurationCheck {
     private static long formingMillis(Reading reading) {
         if (reading.result() instanceof ConfigurationResult.Accepted accepted) {
             TotemParameters totem = accepted.configuration().cluster().totem();
-            return Integer.toUnsignedLong(totem.tokenMs()) + Integer.toUnsignedLong(totem.consensusMs());
+            return Integer.toUnsignedLong(totem.get(TOKEN_MS)) + Integer.toUnsignedLong(totem.get(CONSENSUS_MS));
         }
         return 0;
     }

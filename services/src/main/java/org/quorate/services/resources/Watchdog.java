@@ -12,6 +12,8 @@ import org.quorate.base.log.Subsystem;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ProcessKeys;
 
 /**
  * What the original's watchdog service says and writes at the start and when a client changes a resource (spec 30 §8.2). No watchdog
@@ -19,7 +21,7 @@ import org.quorate.config.cmap.CmapValue;
  */
 public final class Watchdog {
     private static final String TIMEOUT = "resources.watchdog_timeout";
-    private static final int DEFAULT_TIMEOUT_S = 6;
+    private static final int DEFAULT_TIMEOUT_S = KeyValues.defaults().integer(ProcessKeys.WATCHDOG_TIMEOUT_S);
     private static final int MIN_TIMEOUT_S = 2;
     private static final int MAX_TIMEOUT_S = 120;
     private static final String RESOURCES = "resources.";

@@ -9,6 +9,9 @@ import org.quorate.base.log.Subsystem;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.QuorumKeys;
 
 /**
  * Reads the quorum section and the nodelist from the configuration map (spec 30 §4.4; the step numbers below are the spec's). At
@@ -77,10 +80,10 @@ final class QuorumConfiguration {
         boolean runtime = situation.runtime;
         log(Level.DEBUG, "Reading configuration (runtime: %d)", runtime ? 1 : 0);
         // Step 2
-        int expectedVotes = u32("quorum.expected_votes", 0);
+        int expectedVotes = number(QuorumKeys.EXPECTED_VOTES);
         NodeList nodeList = readNodeList();
         Device device = readDevice(settings);
-        boolean twoNode = u8("quorum.two_node", 0) != 0;
+        boolean twoNode = isOn(QuorumKeys.TWO_NODE);
         // Step 3
         if (!nodeList.isPresent() && expectedVotes == 0) {
             String error = ERROR + "nodelist or quorum.expected_votes must be configured!";
@@ -152,7 +155,7 @@ final class QuorumConfiguration {
                 settings.expectedVotesTracking ? 1 : 0,
                 tracked,
                 expectedVotes);
-        int ownVotes = nodeList.isPresent() ? nodeList.ownVotes : u32("quorum.votes", 1);
+        int ownVotes = nodeList.isPresent() ? nodeList.ownVotes : number(QuorumKeys.VOTES);
         int ownExpected = nodeList.isPresent() ? nodeExpected : UNSET;
         if (expectedVotes != 0) {
             ownExpected = expectedVotes;
@@ -202,26 +205,26 @@ final class QuorumConfiguration {
         }
         settings.deviceAllowed = true;
         cmap.set("runtime.votequorum.qdevice_can_operate", CmapValue.u8(1));
-        settings.deviceTimeoutMs = u32("quorum.device.timeout", QuorumSettings.DEFAULT_DEVICE_TIMEOUT_MS);
-        settings.deviceSyncTimeoutMs = u32("quorum.device.sync_timeout", QuorumSettings.DEFAULT_DEVICE_SYNC_TIMEOUT_MS);
+        settings.deviceTimeoutMs = number(QuorumKeys.DEVICE_TIMEOUT_MS);
+        settings.deviceSyncTimeoutMs = number(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS);
         return new Device(true, u32("quorum.device.votes", UNSET));
     }
 
     /** Step 5: what never changes while the service runs. */
     private void readStartOptions(QuorumSettings settings) {
-        settings.allowDownscale = u8("quorum.allow_downscale", 0) != 0;
-        settings.expectedVotesTracking = u8("quorum.expected_votes_tracking", 0) != 0 || settings.allowDownscale;
+        settings.allowDownscale = isOn(QuorumKeys.ALLOW_DOWNSCALE);
+        settings.expectedVotesTracking = isOn(QuorumKeys.EXPECTED_VOTES_TRACKING) || settings.allowDownscale;
         CmapValue waitForAll = cmap.get("quorum.wait_for_all");
         settings.waitForAllFollowsTwoNode = waitForAll == null || waitForAll.type() != CmapType.U8;
-        settings.waitForAll = u8("quorum.wait_for_all", 0) != 0;
-        settings.lastManStanding = u8("quorum.last_man_standing", 0) != 0;
-        settings.lastManStandingWindowMs = u32("quorum.last_man_standing_window", QuorumSettings.DEFAULT_WINDOW_MS);
+        settings.waitForAll = isOn(QuorumKeys.WAIT_FOR_ALL);
+        settings.lastManStanding = isOn(QuorumKeys.LAST_MAN_STANDING);
+        settings.lastManStandingWindowMs = number(QuorumKeys.LAST_MAN_STANDING_WINDOW_MS);
         settings.tieBreakerAtStart = readTieBreaker();
         settings.tieBreaker = settings.tieBreakerAtStart;
     }
 
     private TieBreaker readTieBreaker() {
-        boolean on = u8("quorum.auto_tie_breaker", 0) != 0;
+        boolean on = isOn(QuorumKeys.AUTO_TIE_BREAKER);
         String node = cmap.getString("quorum.auto_tie_breaker_node");
         if (node == null) {
             return on ? TieBreaker.LOWEST : TieBreaker.NONE;
@@ -258,7 +261,7 @@ final class QuorumConfiguration {
     private @Nullable String refuseUnsafe(
             QuorumSettings settings, NodeList nodeList, int expectedVotes, boolean runtime) {
         int nodes = nodeList.isPresent() ? nodeList.count : expectedVotes;
-        if (settings.twoNode && nodes > 2 && !isAllowed("quorum.allow_unsafe_two_node")) {
+        if (settings.twoNode && nodes > 2 && !isAllowed(QuorumKeys.ALLOW_UNSAFE_TWO_NODE)) {
             String error = ERROR + "two_node is set, but the cluster has " + nodes
                     + " nodes: after a split both parts could be quorate. Remove two_node,"
                     + " or set quorum.allow_unsafe_two_node: yes to accept the risk";
@@ -275,7 +278,7 @@ final class QuorumConfiguration {
         if (!runtime
                 && settings.tieBreaker.kind() == TieBreaker.Kind.LIST
                 && !settings.waitForAll
-                && !isAllowed("quorum.allow_unsafe_auto_tie_breaker")) {
+                && !isAllowed(QuorumKeys.ALLOW_UNSAFE_AUTO_TIE_BREAKER)) {
             return ERROR
                     + "auto_tie_breaker_node is a list and wait_for_all is not set: parts of the cluster that start"
                     + " apart could both be quorate. Set wait_for_all, or set quorum.allow_unsafe_auto_tie_breaker: yes to accept the risk";
@@ -284,8 +287,8 @@ final class QuorumConfiguration {
     }
 
     /** A reload may bring the permission together with what it permits. */
-    private boolean isAllowed(String key) {
-        return allowUnsafe || "yes".equals(cmap.getString(key));
+    private boolean isAllowed(Key key) {
+        return allowUnsafe || isOn(key);
     }
 
     /** Steps 7 and 8. */
@@ -355,8 +358,12 @@ final class QuorumConfiguration {
         return null;
     }
 
-    private int u8(String key, int defaultValue) {
-        return (int) cmap.getInteger(key, CmapType.U8, defaultValue);
+    private boolean isOn(Key key) {
+        return KeyValues.of(cmap).isOn(key);
+    }
+
+    private int number(Key key) {
+        return Electorate.saturated(KeyValues.of(cmap).number(key));
     }
 
     /** Values beyond 2³¹−1 count as that. */

@@ -1,10 +1,10 @@
 package org.quorate.services.votequorum;
 
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.QuorumKeys;
+
 /** The quorum section as it is in force (spec 30 §4.4). Owned by {@link VotequorumService}, filled by {@link QuorumConfiguration}. */
 final class QuorumSettings {
-    static final int DEFAULT_WINDOW_MS = 10_000;
-    static final int DEFAULT_DEVICE_TIMEOUT_MS = 10_000;
-    static final int DEFAULT_DEVICE_SYNC_TIMEOUT_MS = 30_000;
 
     boolean twoNode;
     boolean waitForAll;
@@ -16,13 +16,13 @@ final class QuorumSettings {
     TieBreaker tieBreakerAtStart = TieBreaker.NONE;
 
     boolean lastManStanding;
-    int lastManStandingWindowMs = DEFAULT_WINDOW_MS;
+    int lastManStandingWindowMs = KeyValues.defaults().integer(QuorumKeys.LAST_MAN_STANDING_WINDOW_MS);
     boolean allowDownscale;
     boolean expectedVotesTracking;
 
     /** Whether a quorum device may register. */
     boolean deviceAllowed = true;
 
-    int deviceTimeoutMs = DEFAULT_DEVICE_TIMEOUT_MS;
-    int deviceSyncTimeoutMs = DEFAULT_DEVICE_SYNC_TIMEOUT_MS;
+    int deviceTimeoutMs = KeyValues.defaults().integer(QuorumKeys.DEVICE_TIMEOUT_MS);
+    int deviceSyncTimeoutMs = KeyValues.defaults().integer(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS);
 }

@@ -1,5 +1,7 @@
 package org.quorate.simulation.invariant;
 
+import static org.quorate.config.key.TotemKeys.SEND_JOIN_MS;
+
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,7 +37,7 @@ final class Consensus extends Invariant {
     void onCommitTokenSent(Processor process, CommitToken token) {
         SortedSet<Integer> agreed = told.get(process);
         boolean isAlone = token.addr.length == 1 && token.addr[0] == process.nodeId();
-        boolean isDelayed = process.node().node().configuration().totem().sendJoinMs() > 0;
+        boolean isDelayed = process.node().node().configuration().totem().get(SEND_JOIN_MS) > 0;
         if (agreed == null || isAlone || isDelayed) {
             return;
         }

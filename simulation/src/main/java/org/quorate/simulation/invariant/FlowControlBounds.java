@@ -1,5 +1,8 @@
 package org.quorate.simulation.invariant;
 
+import static org.quorate.config.key.TotemKeys.MAX_MESSAGES;
+import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
+
 import java.util.HashMap;
 import java.util.Map;
 import org.quorate.base.RingId;
@@ -39,7 +42,7 @@ final class FlowControlBounds extends Invariant {
             visit.sent = 0;
         }
         visit.sent++;
-        int most = process.node().node().configuration().totem().maxMessages();
+        int most = process.node().node().configuration().totem().get(MAX_MESSAGES);
         if (visit.sent > most) {
             violated(process + " sends " + visit.sent + " packets in one visit of the token; max_messages is " + most);
         }
@@ -55,9 +58,9 @@ final class FlowControlBounds extends Invariant {
         visit.ring = ring;
         visit.sent = 0;
         TotemParameters parameters = process.node().node().configuration().totem();
-        if (Integer.compareUnsigned(token.fcc, parameters.windowSize()) > 0) {
+        if (Integer.compareUnsigned(token.fcc, parameters.get(WINDOW_SIZE)) > 0) {
             violated(process + " passes a token of ring " + ring + " that counts " + Integer.toUnsignedString(token.fcc)
-                    + " packets in a rotation; window_size is " + parameters.windowSize());
+                    + " packets in a rotation; window_size is " + parameters.get(WINDOW_SIZE));
         }
     }
 

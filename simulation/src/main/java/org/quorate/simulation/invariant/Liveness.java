@@ -1,5 +1,10 @@
 package org.quorate.simulation.invariant;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+import static org.quorate.config.key.TotemKeys.MERGE_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.config.ClusterConfiguration;
@@ -30,8 +35,9 @@ public final class Liveness {
         for (LinkParameters link : configuration.knet().links()) {
             links = Math.max(links, 2L * link.pingTimeoutMs() + (link.pongCount() + 2L) * link.pingIntervalMs());
         }
-        long formation = (long) totem.joinMs() + totem.consensusMs() + 2L * totem.tokenMs() + totem.mergeMs();
-        return links + totem.tokenMs() + FORMATIONS * formation;
+        long formation =
+                (long) totem.get(JOIN_MS) + totem.get(CONSENSUS_MS) + 2L * totem.get(TOKEN_MS) + totem.get(MERGE_MS);
+        return links + totem.get(TOKEN_MS) + FORMATIONS * formation;
     }
 
     /** The nodes that are not yet in one synchronised ring of all, each with what it is in; empty if all are. */

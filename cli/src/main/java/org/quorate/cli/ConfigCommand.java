@@ -1,0 +1,46 @@
+package org.quorate.cli;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.quorate.cli.report.ConfigurationText;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.config.file.ConfigurationFiles;
+import org.quorate.config.key.EffectiveValue;
+import org.quorate.runtime.host.LocalMachine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate config}: about corosync.conf, without a daemon. */
+@Command(name = "config", description = "Look at a corosync.conf.", subcommands = ConfigCommand.Show.class)
+final class ConfigCommand {
+    @Command(
+            name = "show",
+            description = "The value of each key, where it comes from, and when a change takes effect."
+                    + " Needs no daemon and no key, and takes the file of any machine.")
+    static final class Show implements Callable<Integer> {
+        @Parameters(arity = "0..1", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}")
+        private String file = "/etc/corosync/corosync.conf";
+
+        @Option(names = "--json", description = "One JSON object instead of text.")
+        private boolean json;
+
+        @Override
+        public Integer call() throws CommandFailure {
+            Cmap configured;
+            try {
+                configured = ConfigurationFiles.load(file, new LocalMachine(null, null));
+            } catch (ConfSyntaxException unreadable) {
+                throw new CommandFailure(unreadable.text());
+            }
+            List<EffectiveValue> values = EffectiveValue.allOf(configured);
+            System.out.print(json ? ConfigurationText.json(file, values) + '\n' : ConfigurationText.table(values));
+            String violation = EffectiveValue.valuesOf(configured).violation();
+            if (violation != null) {
+                throw new CommandFailure("no node starts with " + file + ": " + violation);
+            }
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package org.quorate.config.key;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.config.cmap.CmapValue;
+
+/**
+ * What a key is in a configuration, and why.
+ *
+ * @param path as the map has it
+ * @param text {@code null} if it is secret, or if only a running node can tell
+ * @param rule how it came about, if that is more than {@code origin} says; else empty
+ */
+public record EffectiveValue(Key key, String path, @Nullable String text, Origin origin, String rule) {
+    /** Where a value comes from. */
+    public enum Origin {
+        FILE,
+        DEFAULT,
+        DERIVED
+    }
+
+    /** The values of what the files configure, with timeouts for the nodes that they list. */
+    public static KeyValues valuesOf(Cmap configured) {
+        KeyValues plain = KeyValues.of(configured);
+        return KeyValues.of(configured, (int) numbers(configured, NodeKeys.NODE).stream()
+                .filter(node -> plain.at(node).given(NodeKeys.ADDRESSES.getFirst()) != null)
+                .count());
+    }
+
+    /** Of all described keys that are given or have a default, in the order of the manual. */
+    public static List<EffectiveValue> allOf(Cmap configured) {
+        KeyValues values = valuesOf(configured);
+        List<EffectiveValue> all = new ArrayList<>();
+        for (Section section : Keys.SECTIONS) {
+            for (int number : instances(configured, section)) {
+                KeyValues here = values.at(number);
+                section.keys().stream()
+                        .filter(key -> !key.equals(LinkKeys.LINKNUMBER))
+                        .filter(key ->
+                                here.given(key) != null || !key.defaultText().isEmpty())
+                        .forEach(key -> all.add(of(key, here)));
+            }
+        }
+        return all;
+    }
+
+    private static EffectiveValue of(Key key, KeyValues values) {
+        CmapValue value = values.value(key);
+        String text = value == null || key.isSecret() ? null : value.text();
+        if (values.given(key) == null && key.isDerived()) {
+            return new EffectiveValue(key, values.path(key), text, Origin.DERIVED, key.defaultText());
+        }
+        long increase = values.increase(key);
+        String rule = increase == 0
+                ? ""
+                : (values.number(key) - increase) + " + " + increase + " for " + values.nodes() + " nodes";
+        return new EffectiveValue(
+                key, values.path(key), text, values.given(key) == null ? Origin.DEFAULT : Origin.FILE, rule);
+    }
+
+    private static Set<Integer> instances(Cmap configured, Section section) {
+        if (!section.isRepeated()) {
+            boolean isAbsent = section.equals(QuorumKeys.DEVICE)
+                    && configured.withPrefix(section.path() + '.').isEmpty();
+            return isAbsent ? Set.of() : Set.of(0);
+        }
+        Set<Integer> numbers = numbers(configured, section);
+        if (section.equals(LinkKeys.INTERFACE)) {
+            // a link needs no section: an address makes it
+            for (int node : numbers(configured, NodeKeys.NODE)) {
+                IntStream.range(0, NodeKeys.ADDRESSES.size())
+                        .filter(link -> KeyValues.of(configured).at(node).given(NodeKeys.ADDRESSES.get(link)) != null)
+                        .forEach(numbers::add);
+            }
+        }
+        return numbers;
+    }
+
+    private static Set<Integer> numbers(Cmap configured, Section section) {
+        String prefix = section.path() + '.';
+        return configured.withPrefix(prefix).keySet().stream()
+                .map(path -> path.substring(prefix.length()).split("\\.", -1)[0])
+                .filter(word -> word.matches("[0-9]{1,9}"))
+                .map(Integer::valueOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,67 @@
+package org.quorate.config.key;
+
+/** The sections {@code quorum} and {@code quorum.device} (spec 50 §4.4). */
+public final class QuorumKeys {
+    public static final Section QUORUM = Section.single("quorum");
+    public static final Section DEVICE = Section.single("quorum.device");
+
+    public static final Key PROVIDER = QUORUM.text("provider")
+            .oneOf("corosync_votequorum")
+            .onReload(Reload.FIXED)
+            .means("without one every ring is quorate");
+    public static final Key EXPECTED_VOTES =
+            QUORUM.u32("expected_votes").derived("sum of all votes").means("quorum is more than half of them");
+    public static final Key VOTES = QUORUM.u32("votes").byDefault(1).means("of this node, if there is no node list");
+    public static final Key TWO_NODE = option("two_node").means("one node of two is quorate; needs fencing");
+    public static final Key WAIT_FOR_ALL = QUORUM.u8("wait_for_all")
+            .range("0, 1")
+            .derived("as two_node")
+            .onReload(Reload.STORED)
+            .means("after a start no quorum until all nodes have been seen together");
+    public static final Key LAST_MAN_STANDING = option("last_man_standing")
+            .onReload(Reload.STORED)
+            .means("a quorate ring lowers the expected votes to its own after a while");
+    public static final Key LAST_MAN_STANDING_WINDOW_MS = QUORUM.millis("last_man_standing_window")
+            .byDefault(10_000)
+            .onReload(Reload.STORED)
+            .means("how long last_man_standing waits");
+    public static final Key AUTO_TIE_BREAKER = option("auto_tie_breaker")
+            .onReload(Reload.STORED)
+            .means("of two equal halves the one with a chosen node is quorate");
+    public static final Key AUTO_TIE_BREAKER_NODE = QUORUM.text("auto_tie_breaker_node")
+            .range("lowest, highest, or node ids")
+            .byDefault("lowest")
+            .onReload(Reload.STORED)
+            .means("the node that breaks a tie");
+    public static final Key ALLOW_DOWNSCALE = option("allow_downscale")
+            .onReload(Reload.STORED)
+            .means("the votes of a node that leaves in order are no longer expected");
+    public static final Key EXPECTED_VOTES_TRACKING = option("expected_votes_tracking")
+            .onReload(Reload.STORED)
+            .means("keeps the highest expected votes on disk; allow_downscale does so, too");
+    public static final Key LEAVING_TIMEOUT_MS =
+            QUORUM.millis("leaving_timeout").means("no effect");
+    public static final Key ALLOW_UNSAFE_TWO_NODE = QUORUM.text("allow_unsafe_two_node")
+            .flag(false)
+            .means("Quorate's own: accepts two_node with more than two nodes, as corosync does");
+    public static final Key ALLOW_UNSAFE_AUTO_TIE_BREAKER = QUORUM.text("allow_unsafe_auto_tie_breaker")
+            .flag(false)
+            .means("Quorate's own: accepts a list of tie breakers without wait_for_all, as corosync does");
+
+    public static final Key DEVICE_MODEL =
+            DEVICE.text("model").means("says that there is a quorum device; net for corosync-qdevice");
+    public static final Key DEVICE_TIMEOUT_MS =
+            DEVICE.millis("timeout").byDefault(10_000).means("a device that is silent for so long has no vote");
+    public static final Key DEVICE_SYNC_TIMEOUT_MS =
+            DEVICE.millis("sync_timeout").byDefault(30_000).means("how long a new ring waits for the device");
+    public static final Key DEVICE_VOTES =
+            DEVICE.u32("votes").derived("nodes - 1").means("votes of the device");
+    public static final Key DEVICE_MASTER_WINS =
+            DEVICE.u8("master_wins").range("0, 1").means("for the device's own daemon");
+
+    private QuorumKeys() {}
+
+    private static Key option(String name) {
+        return QUORUM.u8(name).range("0, 1").byDefault(0);
+    }
+}
