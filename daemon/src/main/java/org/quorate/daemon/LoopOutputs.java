@@ -122,19 +122,27 @@ final class LoopOutputs extends MachineOutputs {
         try {
             listener.onDeliver(senderNodeId, pid, buffer, offset, length);
         } catch (RuntimeException | OutOfMemoryError e) {
-            giveUp((int) client, listener, e);
+            giveUp((int) client, listener, e.toString());
+        }
+    }
+
+    @Override
+    public void cpgCutOff(long client, String reason) {
+        CpgListener listener = cpgListeners.get((int) client);
+        if (listener != null) {
+            giveUp((int) client, listener, reason);
         }
     }
 
     /** What goes wrong on the way to one client ends that client's deliveries, not the node. */
-    private void giveUp(int client, CpgListener listener, Throwable failure) {
+    private void giveUp(int client, CpgListener listener, String reason) {
         cpgListeners.set(client, NOBODY);
         sinks().log(
                         Subsystem.CPG,
                         Level.WARNING,
                         "a client gets no more messages, because one could not be handed to it: %s",
-                        failure.toString());
-        listener.onEnd(new ClusterAccessException(StatusCode.NO_RESOURCES, failure.toString()));
+                        reason);
+        listener.onEnd(new ClusterAccessException(StatusCode.NO_RESOURCES, reason));
     }
 
     @Override

@@ -22,10 +22,15 @@ final class DaemonProcess implements AutoCloseable {
     }
 
     static DaemonProcess start(Path directory, Path configuration, String... more) throws IOException {
+        return startWithHeap(48, directory, configuration, more);
+    }
+
+    static DaemonProcess startWithHeap(int mebibytes, Path directory, Path configuration, String... more)
+            throws IOException {
         Files.createDirectories(directory.resolve("state"));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx48m",
+                "-Xmx" + mebibytes + "m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",

@@ -1,17 +1,22 @@
 package org.quorate.engine;
 
+import static org.quorate.base.wire.FragmentAssembly.CONTINUED;
+import static org.quorate.base.wire.FragmentAssembly.FIRST;
+import static org.quorate.base.wire.FragmentAssembly.LAST;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.base.wire.FragmentAssembly;
 import org.quorate.services.RequestGate;
 import org.quorate.services.cpg.CpgConnection;
 import org.quorate.services.cpg.CpgListener;
 import org.quorate.services.cpg.CpgMember;
 import org.quorate.services.cpg.CpgService;
-import org.quorate.services.cpg.FragmentAssembly;
 import org.quorate.services.cpg.GroupName;
 import org.quorate.services.framework.ServiceId;
 
@@ -22,18 +27,15 @@ final class CpgClients {
     private static final int LEAVE = 1;
     private static final int MULTICAST = 2;
 
-    // place of a fragment in its message (spec 30 §3.7)
-    private static final int FIRST = 1;
-    private static final int CONTINUED = 2;
-    private static final int LAST = 3;
-
-    /** Longest message of another node put together for a client, in bytes. */
-    private static final int MAX_MESSAGE = 64 * 1024 * 1024;
+    /** For all clients together: enough for a message of the 32 MiB that may wait for one of them. */
+    private static final long ASSEMBLY_BYTES = 64 << 20;
 
     private final CpgService service;
     private final RequestGate gate;
     private final NodeOutputs outputs;
     private final Map<Long, CpgConnection> connections = new HashMap<>();
+    private final Map<Long, Deliveries> deliveries = new TreeMap<>();
+    private final FragmentAssembly.Budget budget = new FragmentAssembly.Budget(ASSEMBLY_BYTES);
     /** Bytes of a message too long for one piece that are under way while its sender waits for room. */
     private final Map<Long, Integer> fragmentsSent = new HashMap<>();
 
@@ -56,7 +58,7 @@ final class CpgClients {
         }
         CpgConnection connection = connections.get(client);
         if (connection == null) {
-            connection = service.connect(new Deliveries(client));
+            connection = service.connect(deliveries.computeIfAbsent(client, Deliveries::new));
             connections.put(client, connection);
         }
         return service.join(connection, GroupName.of(group), pid, 0);
@@ -116,6 +118,10 @@ final class CpgClients {
 
     StatusCode disconnect(long client) {
         CpgConnection connection = connections.remove(client);
+        Deliveries gone = deliveries.remove(client);
+        if (gone != null) {
+            gone.assembly.clear();
+        }
         fragmentsSent.remove(client);
         if (client == lastClient) {
             lastConnection = null;
@@ -139,7 +145,8 @@ final class CpgClients {
     /** One client's events. */
     private final class Deliveries implements CpgListener {
         private final long client;
-        private final FragmentAssembly assembly = new FragmentAssembly(MAX_MESSAGE);
+        private final FragmentAssembly assembly = new FragmentAssembly(budget);
+        private boolean isCutOff;
 
         Deliveries(long client) {
             this.client = client;
@@ -147,7 +154,9 @@ final class CpgClients {
 
         @Override
         public void onMessage(GroupName group, int nodeId, int pid, byte[] buffer, int offset, int length) {
-            outputs.cpgMessage(client, nodeId, pid, buffer, offset, length);
+            if (!isCutOff) {
+                outputs.cpgMessage(client, nodeId, pid, buffer, offset, length);
+            }
         }
 
         @Override
@@ -160,17 +169,37 @@ final class CpgClients {
                 byte[] buffer,
                 int offset,
                 int length) {
-            byte[] whole = assembly.add(nodeId, pid, totalLength, type, buffer, offset, length);
-            if (whole != null) {
-                outputs.cpgMessage(client, nodeId, pid, whole, 0, whole.length);
+            while (!isCutOff) {
+                try {
+                    byte[] whole = assembly.add(nodeId, pid, totalLength, type, buffer, offset, length);
+                    if (whole != null) {
+                        outputs.cpgMessage(client, nodeId, pid, whole, 0, whole.length);
+                    }
+                    return;
+                } catch (FragmentAssembly.FullException full) {
+                    cutOffLargest(String.valueOf(full.getMessage()));
+                }
             }
+        }
+
+        /** Not simply this one: the memory may have gone to another group. */
+        private void cutOffLargest(String reason) {
+            Deliveries largest = this;
+            for (Deliveries other : deliveries.values()) {
+                largest = other.assembly.heldBytes() > largest.assembly.heldBytes() ? other : largest;
+            }
+            largest.isCutOff = true;
+            largest.assembly.clear();
+            outputs.cpgCutOff(largest.client, reason);
         }
 
         @Override
         public void onConfigurationChange(
                 GroupName group, List<CpgMember> members, List<CpgMember> left, List<CpgMember> joined) {
-            assembly.onLeft(left);
-            outputs.cpgConfiguration(client, new CpgConfiguration(members, left, joined));
+            left.forEach(member -> assembly.forget(member.nodeId(), member.pid()));
+            if (!isCutOff) {
+                outputs.cpgConfiguration(client, new CpgConfiguration(members, left, joined));
+            }
         }
 
         @Override

@@ -68,6 +68,9 @@ public interface NodeOutputs extends DatagramSender {
     /** The membership of a cpg client's group changed. */
     void cpgConfiguration(long client, CpgConfiguration configuration);
 
+    /** A cpg client has missed a message and gets nothing more; it is to be disconnected. */
+    default void cpgCutOff(long client, String reason) {}
+
     /**
      * The token has passed, so a message that found no room may find some now. Called often: only note it.
      */

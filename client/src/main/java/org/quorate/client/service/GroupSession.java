@@ -7,6 +7,7 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.base.wire.FragmentAssembly;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.ClusterUnavailableException;
@@ -37,15 +38,17 @@ final class GroupSession implements Group, ServiceListener {
     /** The leave is ordered like a message; without a token nothing is. */
     private static final long LEAVE_NANOS = 5_000_000_000L;
 
-    private static final int CONTINUED = 2;
-
     private final String name;
     private final byte[] nameBytes;
     private final int localNode;
     private final ConnectOptions options;
     private final GroupListener listener;
     private final ServiceSession session;
-    private final MessageParts parts = new MessageParts();
+
+    /** The application's heap says how long a message may be; a quarter is left for being told that it was too long. */
+    private final FragmentAssembly fragments = new FragmentAssembly(
+            new FragmentAssembly.Budget(Runtime.getRuntime().maxMemory() / 4 * 3));
+
     private final Scheduling.Gate changes;
     private volatile boolean joined;
     /** What comes before this process's leave comes to the listener before {@link #close} returns. */
@@ -136,15 +139,23 @@ final class GroupSession implements Group, ServiceListener {
             throw nonsense(length);
         }
         Member sender = new Member(CpgData.PartialDeliver.nodeId(buffer, 0), CpgData.PartialDeliver.pid(buffer, 0));
-        byte[] content = parts.add(
-                sender,
-                CpgData.PartialDeliver.type(buffer, 0),
-                CpgData.PartialDeliver.totalLength(buffer, 0),
-                buffer,
-                CpgData.PartialDeliver.PAYLOAD,
-                bytes);
-        if (content != null) {
-            tell(() -> listener.onMessage(new GroupMessage(sender, content)));
+        try {
+            byte[] content = fragments.add(
+                    sender.nodeId(),
+                    sender.pid(),
+                    CpgData.PartialDeliver.totalLength(buffer, 0),
+                    CpgData.PartialDeliver.type(buffer, 0),
+                    buffer,
+                    CpgData.PartialDeliver.PAYLOAD,
+                    bytes);
+            if (content != null) {
+                tell(() -> listener.onMessage(new GroupMessage(sender, content)));
+            }
+        } catch (FragmentAssembly.FullException full) {
+            throw new ClusterException(
+                    "group '" + name + "': " + full.getMessage() + ", the last from " + sender
+                            + "; give Java a larger heap",
+                    full);
         }
     }
 
@@ -160,7 +171,8 @@ final class GroupSession implements Group, ServiceListener {
         List<GroupChange.Part> left = parts(event.left());
         GroupChange change = new GroupChange(
                 event.members().stream().map(GroupSession::member).toList(), left, parts(event.joined()));
-        parts.remove(left.stream().map(GroupChange.Part::member).toList());
+        left.forEach(
+                part -> fragments.forget(part.member().nodeId(), part.member().pid()));
         members = change.members();
         tell(() -> listener.onChange(change));
         if (members.contains(self())) {
@@ -201,6 +213,7 @@ final class GroupSession implements Group, ServiceListener {
 
     @Override
     public void lost(ClusterException cause) {
+        fragments.clear();
         members = List.of();
         over();
         tell(() -> listener.onLost(cause));
@@ -248,7 +261,7 @@ final class GroupSession implements Group, ServiceListener {
                 int end = (int) Math.min(content.length, at + (long) most);
                 int type = at == 0
                         ? CpgData.PartialMulticast.FIRST
-                        : end == content.length ? CpgData.PartialMulticast.LAST : CONTINUED;
+                        : end == content.length ? CpgData.PartialMulticast.LAST : FragmentAssembly.CONTINUED;
                 byte[] part = CpgData.PartialMulticast.encode(
                         AGREED, content.length, type, Arrays.copyOfRange(content, at, end));
                 session.call("sending a part to group '" + name + "'", () -> part);

@@ -257,5 +257,12 @@ final class CpgSession {
             answer();
             outbox.put(CpgFrame.configurationChange(members, left, joined));
         }
+
+        @Override
+        public void onEnd(ClusterAccessException cause) {
+            answer();
+            outbox.put(endFrame(cause.status(), String.valueOf(cause.getMessage())));
+            outbox.end();
+        }
     }
 }

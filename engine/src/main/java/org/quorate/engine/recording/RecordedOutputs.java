@@ -176,6 +176,11 @@ final class RecordedOutputs implements NodeOutputs {
     }
 
     @Override
+    public void cpgCutOff(long client, String reason) {
+        outputs.cpgCutOff(client, reason);
+    }
+
+    @Override
     public void roomAgain() {
         outputs.roomAgain();
     }

@@ -2,6 +2,7 @@ package org.quorate.services.cpg;
 
 import java.util.List;
 import org.quorate.base.RingId;
+import org.quorate.base.wire.FragmentAssembly;
 
 /**
  * Events of one cpg client, in the one order all members of a group share (spec 30 §3.5). A listener may send; it must not join,

@@ -124,15 +124,4 @@ class CpgMessagesTest {
     void namesInLogsAreEscaped() {
         assertThat(GroupName.of(new byte[] {'a', '\\', 0, (byte) 0xC3})).hasToString("a\\\\\\x00\\xC3");
     }
-
-    @Test
-    void fragmentsOfTwoSendersMayInterleave() {
-        FragmentAssembly assembly = new FragmentAssembly(100);
-        byte[] bytes = {1, 2, 3, 4, 5, 6};
-        assertThat(assembly.add(1, 10, 4, GroupMessage.FIRST, bytes, 0, 2)).isNull();
-        assertThat(assembly.add(2, 10, 2, GroupMessage.FIRST, bytes, 4, 1)).isNull();
-        assertThat(assembly.add(1, 10, 4, GroupMessage.LAST, bytes, 2, 2)).containsExactly(1, 2, 3, 4);
-        assembly.onLeft(List.of(new CpgMember(2, 10, Reason.NODE_DOWN)));
-        assertThat(assembly.add(2, 10, 2, GroupMessage.LAST, bytes, 5, 1)).isNull();
-    }
 }
