@@ -49,6 +49,9 @@ final class Link {
 
     int mtu;
     boolean validMtu = true;
+    /** In a row. */
+    int failedMtuSearches;
+
     boolean mtuRunDue = true;
     long lastMtuRunNanos;
     int cryptoTimeoutMultiplier = Protocol.MIN_CRYPTO_TIMEOUT_MULTIPLIER;

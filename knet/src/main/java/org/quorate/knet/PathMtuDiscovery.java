@@ -18,6 +18,8 @@ import org.quorate.knet.packet.Protocol;
  */
 final class PathMtuDiscovery {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
+    private static final long FIRST_RETRY_NANOS = NANOS_PER_SECOND / 5;
+    private static final int MOST_DOUBLINGS = 16;
 
     private final Timers timers;
     private final Log log;
@@ -33,15 +35,45 @@ final class PathMtuDiscovery {
     private int dataMtu;
 
     private final Deque<Link> pending = new ArrayDeque<>();
-    private @Nullable Link current;
-    private int attempt;
-    private int good;
-    private int bad;
-    private int probe;
-    private int reportedKernelMtu;
-    private long probeSentNanos;
-    private long allowedNanos;
-    private boolean misconfigurationReported;
+    private @Nullable Search current;
+
+    /** The bisection on one link (spec 10 §10.3). Sizes are bytes of the whole IP packet. */
+    private static final class Search {
+        final Link link;
+        /** Sizes tried so far. */
+        int attempt;
+        /** The largest size that was answered. */
+        int good;
+        /** The smallest size that was not, 0 while there is none. */
+        int bad;
+        /** The size on its way. */
+        int probe;
+
+        long probeSentNanos;
+        /** How long its answer may take. */
+        long allowedNanos;
+        /** What the kernel said when it refused a probe, else 0. */
+        int reportedKernelMtu;
+
+        boolean misconfigurationReported;
+
+        Search(Link link) {
+            this.link = link;
+            this.good = link.lastPingBytes + link.overhead();
+        }
+
+        int halfWay() {
+            return (good + bad) / 2;
+        }
+
+        /** Whether nothing larger than the answered probe is left to try, given a cipher's blocks. */
+        boolean isExact(int block) {
+            if (block > 0) {
+                return probe + block >= Protocol.MAX_PROBE || (bad != 0 && bad <= probe + block);
+            }
+            return probe == Protocol.MAX_PROBE || bad == probe + 1 || bad == good;
+        }
+    }
 
     PathMtuDiscovery(
             Timers timers,
@@ -84,7 +116,7 @@ final class PathMtuDiscovery {
     /** Looks again at all links from the next tick on; a pass under way is abandoned, old values stay. */
     void requestRerun(String subsystem) {
         if (current != null) {
-            debug("pmtud: PMTUD for host: %d link: %d has been rescheduled", current.host.id, current.id);
+            debug("pmtud: PMTUD for host: %d link: %d has been rescheduled", current.link.host.id, current.link.id);
             abandonPass();
         }
         requestNextPass(subsystem);
@@ -112,7 +144,7 @@ final class PathMtuDiscovery {
 
     void onLinkLost(Link link) {
         pending.remove(link);
-        if (current == link) {
+        if (isProbing(link)) {
             replyTimer.cancel();
             current = null;
             startNext();
@@ -145,35 +177,50 @@ final class PathMtuDiscovery {
         return link.isUp()
                 && !link.loopback
                 && link.lastPingBytes > 0
-                && (forced || link.mtuRunDue || timers.nowNanos() - link.lastMtuRunNanos >= intervalNanos);
+                && (forced || link.mtuRunDue || timers.nowNanos() - link.lastMtuRunNanos >= pauseNanos(link));
+    }
+
+    /**
+     * A few lost probes look like a path that carries next to nothing, and such a link gets no data. So it does not wait a whole interval for
+     * its next search (docs/differences.md 24). A path that really is so narrow is asked less and less often.
+     */
+    private long pauseNanos(Link link) {
+        return link.validMtu || manualMtu != 0
+                ? intervalNanos
+                : Math.min(intervalNanos, FIRST_RETRY_NANOS << Math.min(link.failedMtuSearches - 1, MOST_DOUBLINGS));
     }
 
     /** A reply came in on a link. One of an earlier probe, late, says nothing about the present one. */
     void onReply(Link link, int size) {
-        if (current != link || size != probe) {
+        Search search = searchOn(link);
+        if (search == null || size != search.probe) {
             return;
         }
         replyTimer.cancel();
-        long waited = timers.nowNanos() - probeSentNanos;
+        long waited = timers.nowNanos() - search.probeSentNanos;
         if (crypto.sending() != null
-                && waited < allowedNanos / 2
+                && waited < search.allowedNanos / 2
                 && link.cryptoTimeoutMultiplier > Protocol.MIN_CRYPTO_TIMEOUT_MULTIPLIER) {
             link.cryptoTimeoutMultiplier /= 2;
             debug(
                     "pmtud: Decreasing PMTUd response timeout multiplier to (%d) for host %d link: %d",
                     link.cryptoTimeoutMultiplier, link.host.id, link.id);
         }
-        if (isExact()) {
-            succeed(link, crypto.sizes().maxUserData(probe - link.overhead()));
+        if (search.isExact(crypto.sizes().blockBytes())) {
+            succeed(link, crypto.sizes().maxUserData(search.probe - link.overhead()));
             return;
         }
-        good = probe;
-        nextProbe(link, (good + bad) / 2);
+        search.good = search.probe;
+        nextProbe(search, search.halfWay());
     }
 
     /** Whether a probe is on its way over this link. */
     boolean isProbing(Link link) {
-        return current == link;
+        return searchOn(link) != null;
+    }
+
+    private @Nullable Search searchOn(Link link) {
+        return current != null && current.link == link ? current : null;
     }
 
     /**
@@ -185,12 +232,13 @@ final class PathMtuDiscovery {
         if (kernelMtu > 0) {
             debug("udp: detected kernel MTU: %d", kernelMtu);
         }
-        if (current == link && (kernelMtu == 0 || kernelMtu < probe)) {
+        Search search = searchOn(link);
+        if (search != null && (kernelMtu == 0 || kernelMtu < search.probe)) {
             replyTimer.cancel();
-            reportedKernelMtu = kernelMtu;
-            bad = kernelMtu > 0 ? kernelMtu + 1 : probe;
-            nextProbe(link, kernelMtu > 0 ? kernelMtu : (good + bad) / 2);
-        } else if (current != link || kernelMtu != reportedKernelMtu) {
+            search.reportedKernelMtu = kernelMtu;
+            search.bad = kernelMtu > 0 ? kernelMtu + 1 : search.probe;
+            nextProbe(search, kernelMtu > 0 ? kernelMtu : search.halfWay());
+        } else if (search == null || kernelMtu != search.reportedKernelMtu) {
             // a pass under way goes on: refused data comes in bursts and would keep it from ever ending
             requestNextPass("udp");
         }
@@ -198,26 +246,24 @@ final class PathMtuDiscovery {
 
     private void startNext() {
         Link link = pending.poll();
-        current = link;
         if (link == null) {
+            current = null;
             finishPass();
             return;
         }
+        Search search = new Search(link);
+        current = search;
         if (manualMtu != 0) {
             succeed(link, crypto.sizes().maxUserData(manualMtu - link.overhead()));
             return;
         }
         debug("pmtud: Starting PMTUD for host: %d link: %d", link.host.id, link.id);
-        attempt = 0;
-        good = link.lastPingBytes + link.overhead();
-        bad = 0;
-        reportedKernelMtu = 0;
-        misconfigurationReported = false;
-        nextProbe(link, Protocol.MAX_PROBE);
+        nextProbe(search, Protocol.MAX_PROBE);
     }
 
-    private void nextProbe(Link link, int size) {
-        if (++attempt > Protocol.PMTUD_MAX_ATTEMPTS) {
+    private void nextProbe(Search search, int size) {
+        Link link = search.link;
+        if (++search.attempt > Protocol.PMTUD_MAX_ATTEMPTS) {
             log.log(
                     Subsystem.KNET,
                     Level.ERROR,
@@ -233,42 +279,36 @@ final class PathMtuDiscovery {
             fail(link);
             return;
         }
-        probe = sizes.wire(userData + Protocol.FULL_HEADER) + link.overhead();
-        sendProbe(link);
+        search.probe = sizes.wire(userData + Protocol.FULL_HEADER) + link.overhead();
+        sendProbe(search);
     }
 
-    private void sendProbe(Link link) {
-        int clearLength = crypto.sizes().maxUserData(probe - link.overhead()) + Protocol.FULL_HEADER;
-        probeSentNanos = timers.nowNanos();
-        allowedNanos = link.adjustedTimeoutNanos * (crypto.sending() == null ? 1 : link.cryptoTimeoutMultiplier);
-        replyTimer.start(allowedNanos);
-        control.probe(link, clearLength, probe);
+    private void sendProbe(Search search) {
+        Link link = search.link;
+        int clearLength = crypto.sizes().maxUserData(search.probe - link.overhead()) + Protocol.FULL_HEADER;
+        search.probeSentNanos = timers.nowNanos();
+        search.allowedNanos = link.adjustedTimeoutNanos * (crypto.sending() == null ? 1 : link.cryptoTimeoutMultiplier);
+        replyTimer.start(search.allowedNanos);
+        control.probe(link, clearLength, search.probe);
     }
 
     private void onReplyTimeout() {
-        Link link = current;
-        if (link == null) {
+        Search search = current;
+        if (search == null) {
             return;
         }
+        Link link = search.link;
         if (crypto.sending() != null && link.cryptoTimeoutMultiplier < Protocol.MAX_CRYPTO_TIMEOUT_MULTIPLIER) {
             link.cryptoTimeoutMultiplier *= 2;
             debug(
                     "pmtud: Increasing PMTUd response timeout multiplier to (%d) for host %d link: %d",
                     link.cryptoTimeoutMultiplier, link.host.id, link.id);
-            sendProbe(link);
+            sendProbe(search);
             return;
         }
-        reportMisconfiguration(link);
-        bad = probe;
-        nextProbe(link, (good + bad) / 2);
-    }
-
-    private boolean isExact() {
-        int block = crypto.sizes().blockBytes();
-        if (block > 0) {
-            return probe + block >= Protocol.MAX_PROBE || (bad != 0 && bad <= probe + block);
-        }
-        return probe == Protocol.MAX_PROBE || bad == probe + 1 || bad == good;
+        reportMisconfiguration(search);
+        search.bad = search.probe;
+        nextProbe(search, search.halfWay());
     }
 
     private void succeed(Link link, int mtu) {
@@ -302,6 +342,7 @@ final class PathMtuDiscovery {
     }
 
     private void setValid(Link link, boolean valid) {
+        link.failedMtuSearches = valid ? 0 : link.failedMtuSearches + 1;
         if (link.validMtu != valid) {
             link.validMtu = valid;
             selection.reselect(link.host);
@@ -330,17 +371,18 @@ final class PathMtuDiscovery {
         }
     }
 
-    private void reportMisconfiguration(Link link) {
-        if (misconfigurationReported) {
+    private void reportMisconfiguration(Search search) {
+        Link link = search.link;
+        if (search.misconfigurationReported) {
             return;
         }
-        misconfigurationReported = true;
+        search.misconfigurationReported = true;
         log.log(
                 Subsystem.KNET,
                 Level.WARNING,
                 "pmtud: possible MTU misconfiguration detected. kernel is reporting MTU: %d bytes for host %d link %d but"
                         + " the other node is not acknowledging packets of this size. ",
-                reportedKernelMtu > 0 ? reportedKernelMtu : probe,
+                search.reportedKernelMtu > 0 ? search.reportedKernelMtu : search.probe,
                 link.host.id,
                 link.id);
         log.log(

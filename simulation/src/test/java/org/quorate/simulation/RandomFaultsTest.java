@@ -60,4 +60,11 @@ class RandomFaultsTest {
         System.out.println(result.summary());
         assertThat(result.failures()).isEmpty();
     }
+
+    /** Lost probes made a link's MTU invalid just as the network was repaired, and node 2 stayed out for 30 s more. */
+    @Test
+    void aLinkIsBackSoonAfterItsProbesWereLost() throws InterruptedException {
+        assertThat(SeedSearch.ofSeeds(1_165_000_000_706L, 1, Length.SHORT, 1).failures())
+                .isEmpty();
+    }
 }
