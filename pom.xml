@@ -26,8 +26,8 @@
     <module>totem</module>
     <module>services</module>
     <module>engine</module>
-    <module>simulation</module>
     <module>clusterfs</module>
+    <module>simulation</module>
     <module>ipc</module>
     <module>client</module>
     <module>runtime</module>
@@ -38,6 +38,7 @@
     <module>cli</module>
     <module>interop</module>
     <module>bench</module>
+    <module>walls</module>
   </modules>
 
   <properties>

@@ -24,13 +24,13 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-clusterfs</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId></dependency>
-    <!-- the walls stand there as well -->
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <resources>
       <resource><directory>src/main/c</directory><targetPath>org/quorate/interop/c</targetPath></resource>
     </resources>
   </build>
+  <profiles>
+    <profile><id>quick</id><properties><skipTests>true</skipTests></properties></profile>
+  </profiles>
 </project>

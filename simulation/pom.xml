@@ -17,4 +17,7 @@
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile><id>quick</id><properties><skipTests>true</skipTests></properties></profile>
+  </profiles>
 </project>

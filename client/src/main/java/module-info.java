@@ -18,4 +18,9 @@ module org.quorate.client {
             org.quorate.embedded,
             org.quorate.pmxcfs,
             org.quorate.testkit;
+
+    uses org.quorate.client.DaemonConnector;
+
+    provides org.quorate.client.DaemonConnector with
+            org.quorate.client.service.LibqbConnector;
 }

@@ -9,6 +9,8 @@ module org.quorate.knet {
     requires static org.tukaani.xz;
 
     exports org.quorate.knet;
+    exports org.quorate.knet.compress;
+    exports org.quorate.knet.crypto;
     exports org.quorate.knet.packet to
             org.quorate.engine;
 }

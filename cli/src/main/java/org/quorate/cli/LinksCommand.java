@@ -1,8 +1,8 @@
 package org.quorate.cli;
 
 import java.util.concurrent.Callable;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.cli.report.LinkText;
-import org.quorate.cli.report.StateJson;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
@@ -52,7 +52,7 @@ final class LinksCommand implements Callable<Integer> {
             throw Target.unknown(failed);
         }
         if (json) {
-            System.out.println(StateJson.links(status));
+            System.out.println(JsonDocument.links(status));
         } else {
             System.out.print(nodes ? LinkText.nodes(status) : LinkText.status(status, brief));
         }

@@ -1,8 +1,8 @@
 package org.quorate.cli;
 
 import java.util.concurrent.Callable;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.cli.report.QuorumText;
-import org.quorate.cli.report.StateJson;
 import org.quorate.cli.tools.ToolEnvironment;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
@@ -44,7 +44,7 @@ final class StatusCommand implements Callable<Integer> {
             throw Target.unknown(failed);
         }
         if (json) {
-            System.out.println(StateJson.quorum(status));
+            System.out.println(JsonDocument.quorum(status));
         } else if (status.votes() == null) {
             throw new CommandFailure("no quorum provider is configured; the node acts without quorum");
         } else {

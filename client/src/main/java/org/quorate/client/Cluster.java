@@ -3,9 +3,8 @@ package org.quorate.client;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
-import org.quorate.client.connection.LibqbEndpoint;
-import org.quorate.client.service.ConnectedCluster;
 
 /**
  * The cluster, as seen from one of its nodes.
@@ -39,9 +38,7 @@ public interface Cluster extends AutoCloseable {
     /** As {@link #connect()}. */
     static Cluster connect(ConnectOptions options) {
         String sockets = System.getenv(SOCKETS_VARIABLE);
-        return sockets == null || sockets.isEmpty()
-                ? new ConnectedCluster(new LibqbEndpoint(options.connectTimeout()), options)
-                : connect(Path.of(sockets), options);
+        return connector().connect(sockets == null || sockets.isEmpty() ? null : Path.of(sockets), options);
     }
 
     /**
@@ -50,7 +47,14 @@ public interface Cluster extends AutoCloseable {
      * @param sockets the directory that the daemon was given with {@code --client-sockets}
      */
     static Cluster connect(Path sockets, ConnectOptions options) {
-        return new ConnectedCluster(new LibqbEndpoint(options.connectTimeout(), sockets.toString()), options);
+        return connector().connect(sockets, options);
+    }
+
+    private static DaemonConnector connector() {
+        return ServiceLoader.load(DaemonConnector.class, Cluster.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new ClusterException(
+                        "quorate-client was packed without its META-INF/services; keep that folder"));
     }
 
     /** Id of the local node. */

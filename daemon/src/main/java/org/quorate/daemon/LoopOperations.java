@@ -68,7 +68,7 @@ final class LoopOperations implements NodeOperations, LoopPart {
 
     @Override
     public QuorumStatus quorumStatus() {
-        org.quorate.engine.QuorumStatus status = node.quorumStatus();
+        org.quorate.engine.QuorumView status = node.quorumStatus();
         return new QuorumStatus(
                 status.provider(),
                 status.nodeId(),
@@ -78,7 +78,7 @@ final class LoopOperations implements NodeOperations, LoopPart {
                 status.votes() == null ? null : VoteSummary.of(status.votes()));
     }
 
-    private static QuorumStatus.Member member(org.quorate.engine.QuorumStatus.Voter voter) {
+    private static QuorumStatus.Member member(org.quorate.engine.QuorumView.Voter voter) {
         VotequorumInfo votes = voter.votes();
         return new QuorumStatus.Member(
                 voter.nodeId(),

@@ -7,7 +7,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
-import org.quorate.services.AddressBook;
+import org.quorate.services.framework.AddressBook;
 
 /** Node addresses as the node list of this moment has them. */
 final class ConfiguredAddresses implements AddressBook {

@@ -136,9 +136,8 @@ public final class Node {
         reconfiguration = new Reconfiguration(configuration, cmap, network, totem, addresses, outputs, log);
         stopping = new Stopping(timers, totem, this::leave);
         NodeServiceHost host =
-                new NodeServiceHost(stored, totem, network, outputs, reconfiguration, stopping, this::exitNow);
-        services = new Services(
-                nodeId, cmap, addresses, timers, log, new TotemSender(totem), host, allowsUnsafeQuorum(cmap));
+                new NodeServiceHost(stored, totem, network, outputs, reconfiguration, stopping, this::exit);
+        services = new Services(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
         delivery.connect(services, stopping);
         stopping.connect(services);
         services.quorum().addInternalListener((view, quorate, ringId) -> {
@@ -233,10 +232,6 @@ public final class Node {
         totem.leave();
         network.stop();
         exit(status, "");
-    }
-
-    private void exitNow(int status, String where) {
-        exit(status, where);
     }
 
     private void exit(int status, String where) {
@@ -620,7 +615,7 @@ public final class Node {
         return cmap;
     }
 
-    public QuorumStatus quorumStatus() {
+    public QuorumView quorumStatus() {
         return reports.quorum();
     }
 

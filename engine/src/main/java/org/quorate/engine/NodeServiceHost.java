@@ -1,7 +1,7 @@
 package org.quorate.engine;
 
 import org.quorate.base.RingId;
-import org.quorate.services.ServiceHost;
+import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.Totem;
 

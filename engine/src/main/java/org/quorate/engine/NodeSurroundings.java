@@ -1,8 +1,8 @@
 package org.quorate.engine;
 
 import org.quorate.base.RandomSource;
-import org.quorate.knet.MessageCodec;
-import org.quorate.knet.PacketProtection;
+import org.quorate.knet.compress.MessageCodec;
+import org.quorate.knet.crypto.PacketProtection;
 
 /**
  * What a node is put into.

@@ -12,7 +12,7 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.LiveTotemValues;
 import org.quorate.config.reading.ReloadResult.Ready;
-import org.quorate.services.ServiceHost.ReloadResult;
+import org.quorate.services.framework.ServiceHost.ReloadResult;
 import org.quorate.totem.Totem;
 
 /** The configuration in effect, and how a new one takes its place. */

@@ -39,20 +39,20 @@ final class StatusReports {
         this.services = services;
     }
 
-    QuorumStatus quorum() {
+    QuorumView quorum() {
         boolean counts = services.isLoaded(ServiceId.VOTEQUORUM);
         int[] view = services.quorum().view().clone();
         Arrays.sort(view);
-        List<QuorumStatus.Voter> voters = new ArrayList<>();
+        List<QuorumView.Voter> voters = new ArrayList<>();
         for (int id : view) {
-            voters.add(new QuorumStatus.Voter(
+            voters.add(new QuorumView.Voter(
                     id,
                     addresses.nameOf(id),
                     addresses.addresses(id),
                     counts ? services.votequorum().getInfo(id) : null));
         }
         voters.sort((a, b) -> Integer.compareUnsigned(a.nodeId(), b.nodeId()));
-        return new QuorumStatus(
+        return new QuorumView(
                 counts ? cmap.getString("quorum.provider") : null,
                 nodeId,
                 services.quorum().viewRingId(),

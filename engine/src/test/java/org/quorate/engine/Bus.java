@@ -269,7 +269,7 @@ final class Bus {
 
         List<Integer> members() {
             return node().quorumStatus().members().stream()
-                    .map(QuorumStatus.Voter::nodeId)
+                    .map(QuorumView.Voter::nodeId)
                     .toList();
         }
 

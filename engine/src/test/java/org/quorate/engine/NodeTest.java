@@ -126,7 +126,7 @@ final class NodeTest {
         Bus bus = ring(3, CryptoParameters.NONE);
         assertThat(bus.station(1).node().setExpectedVotes(bus.nowNanos(), 4)).isEqualTo(StatusCode.OK);
         bus.run(1_000);
-        QuorumStatus status = bus.station(3).node().quorumStatus();
+        QuorumView status = bus.station(3).node().quorumStatus();
 
         assertThat(Objects.requireNonNull(status.votes()).highestExpected()).isEqualTo(4);
 

@@ -2,6 +2,7 @@ package org.quorate.knet;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.knet.crypto.CryptoSlots;
+import org.quorate.knet.crypto.PacketProtection;
 import org.quorate.knet.packet.PingPacket;
 import org.quorate.knet.packet.PmtudPacket;
 import org.quorate.knet.packet.Protocol;

@@ -14,7 +14,9 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.Member;
 import org.quorate.knet.compress.Compression;
+import org.quorate.knet.compress.MessageCodec;
 import org.quorate.knet.crypto.CryptoSlots;
+import org.quorate.knet.crypto.PacketProtection;
 import org.quorate.knet.packet.Protocol;
 
 /**

@@ -6,6 +6,7 @@ import org.quorate.base.log.Subsystem;
 import org.quorate.config.LinkMode;
 import org.quorate.knet.compress.Compression;
 import org.quorate.knet.crypto.CryptoSlots;
+import org.quorate.knet.crypto.PacketProtection;
 import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.Protocol;
 

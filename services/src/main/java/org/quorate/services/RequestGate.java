@@ -3,6 +3,7 @@ package org.quorate.services;
 import org.quorate.base.StatusCode;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceId;
+import org.quorate.totem.OrderedSender;
 
 /** Decides whether a client request may run now: the one place where this is decided (spec 30 §1.8). */
 public final class RequestGate {

@@ -19,10 +19,12 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.services.cfg.CfgService;
 import org.quorate.services.cmap.CmapService;
 import org.quorate.services.cpg.CpgService;
+import org.quorate.services.framework.AddressBook;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceCounters;
 import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHeader;
+import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.framework.SyncParticipant;
 import org.quorate.services.quorum.QuorumService;
@@ -32,6 +34,7 @@ import org.quorate.services.sync.SyncEngine;
 import org.quorate.services.votequorum.VotequorumService;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.Group;
+import org.quorate.totem.OrderedSender;
 import org.quorate.totem.TotemListener;
 
 /**

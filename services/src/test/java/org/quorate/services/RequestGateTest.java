@@ -11,6 +11,7 @@ import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceCounters;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.Group;
+import org.quorate.totem.OrderedSender;
 
 /** Which requests of clients wait, and which are wrong (spec 30 §1.8). */
 class RequestGateTest {

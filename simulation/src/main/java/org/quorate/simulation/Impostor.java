@@ -9,12 +9,12 @@ import org.quorate.base.time.TimerQueue;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.CryptoParameters;
-import org.quorate.engine.QuorumStatus;
+import org.quorate.engine.QuorumView;
 import org.quorate.knet.DatagramSender;
 import org.quorate.knet.Knet;
 import org.quorate.knet.KnetListener;
-import org.quorate.knet.PacketProtection;
 import org.quorate.knet.SendError;
+import org.quorate.knet.crypto.PacketProtection;
 
 /**
  * Somebody who has the cluster's key and a machine that stands where a node did: its links are up, what it sends is authentic, and
@@ -91,10 +91,10 @@ final class Impostor implements DatagramSender, KnetListener {
     }
 
     private void sendTo(SimulatedNode victim) {
-        QuorumStatus status = victim.node().quorumStatus();
+        QuorumView status = victim.node().quorumStatus();
         RingId ring = status.ringId();
         int[] members = status.members().stream()
-                .mapToInt(QuorumStatus.Voter::nodeId)
+                .mapToInt(QuorumView.Voter::nodeId)
                 .sorted()
                 .toArray();
         if (members.length == 0) {

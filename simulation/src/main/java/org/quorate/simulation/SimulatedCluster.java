@@ -14,8 +14,6 @@ import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
-import org.quorate.simulation.invariant.DatagramBounds;
-import org.quorate.simulation.invariant.TimeProgress;
 
 /**
  * A cluster of real {@link org.quorate.engine.Node}s in virtual time: nothing happens but what the event queue says, everything

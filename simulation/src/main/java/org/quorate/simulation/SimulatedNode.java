@@ -30,7 +30,6 @@ import org.quorate.engine.recording.HostRecorder;
 import org.quorate.engine.recording.Recording;
 import org.quorate.knet.SendError;
 import org.quorate.services.framework.ServiceId;
-import org.quorate.simulation.invariant.TimeProgress;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.RingObserver;
 
@@ -283,7 +282,7 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     /** An input of a client or the operator at the current time; ignored when the process does not run or is paused. */
-    public void input(NodeInput input) {
+    public void input(NodeCall input) {
         Node running = node;
         if (running == null || running.isOver() || isPaused) {
             return;
@@ -294,7 +293,7 @@ public final class SimulatedNode implements NodeOutputs {
 
     /** What an input does with the node. */
     @FunctionalInterface
-    public interface NodeInput {
+    public interface NodeCall {
         void apply(Node running);
     }
 

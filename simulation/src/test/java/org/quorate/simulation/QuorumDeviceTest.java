@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.StatusCode;
 import org.quorate.engine.LocalClient;
-import org.quorate.engine.QuorumStatus;
+import org.quorate.engine.QuorumView;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.votequorum.QuorumDevice;
 
@@ -50,7 +50,7 @@ class QuorumDeviceTest {
 
     private boolean isQuorateWith(int votes) {
         return cluster.nodes().stream().filter(SimulatedNode::isRunning).allMatch(node -> {
-            QuorumStatus status = node.node().quorumStatus();
+            QuorumView status = node.node().quorumStatus();
             return status.quorate() && Objects.requireNonNull(status.votes()).totalVotes() == votes;
         });
     }

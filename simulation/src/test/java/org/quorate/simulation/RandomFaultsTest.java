@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.quorate.simulation.SeedSearch.Length;
+import org.quorate.simulation.scenario.RandomFaults;
 
 class RandomFaultsTest {
     private static final int FRESH_SEEDS = 120;

@@ -16,6 +16,7 @@ import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
+import org.quorate.simulation.scenario.RandomFaults;
 
 /** Recorded nodes under random faults are run again from their recordings, and do the same. */
 final class RecordingTest {

@@ -9,12 +9,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RingId;
 import org.quorate.engine.NodeEvent;
-import org.quorate.engine.QuorumStatus;
+import org.quorate.engine.QuorumView;
 
 class RingFormationTest {
     private static boolean isQuorateRingOf(SimulatedCluster cluster, int... nodeIds) {
         for (int id : nodeIds) {
-            QuorumStatus status = cluster.node(id).node().quorumStatus();
+            QuorumView status = cluster.node(id).node().quorumStatus();
             if (!status.quorate() || status.members().size() != nodeIds.length) {
                 return false;
             }

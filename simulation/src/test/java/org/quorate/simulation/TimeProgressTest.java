@@ -3,7 +3,6 @@ package org.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.simulation.invariant.InvariantViolation;
 
 class TimeProgressTest {
     @Test

@@ -25,6 +25,7 @@ import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
 import org.quorate.engine.recording.WithoutPayloads;
+import org.quorate.simulation.scenario.RandomFaults;
 
 /** Recordings without payloads: nothing of what clients sent is in them, and they replay to identical outputs. */
 final class WithoutPayloadsTest {

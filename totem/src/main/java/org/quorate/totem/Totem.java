@@ -30,7 +30,7 @@ import org.quorate.totem.wire.Verdict;
  * {@link TotemTransport}, ordered messages and configuration changes through {@link TotemListener}. After each input the node calls
  * {@link #runLocal} until it is false.
  */
-public final class Totem {
+public final class Totem implements OrderedSender {
     /** What an address reads like where the transport has none to tell. */
     private static final String UNKNOWN_ADDRESS = "(unknown)";
 
@@ -184,13 +184,7 @@ public final class Totem {
 
     // ---------------------------------------------------------------- sending
 
-    /**
-     * Queues one message to all members of the configuration, this node included, in total order. The bytes are copied.
-     *
-     * @param header first bytes of the message; may be empty
-     * @param payload the rest, {@code length} bytes from {@code offset} on
-     * @return false if there is no room now
-     */
+    @Override
     public boolean send(Group group, byte[] header, byte[] payload, int offset, int length) {
         if (ring.left) {
             return false;
@@ -203,7 +197,7 @@ public final class Totem {
         return taken;
     }
 
-    /** Whether a message of this many bytes would be taken now. */
+    @Override
     public boolean hasRoomFor(int bytes) {
         return !ring.left && packing.hasRoomFor(bytes);
     }
@@ -224,7 +218,7 @@ public final class Totem {
         return packing.reservedSlots();
     }
 
-    /** The services are synchronised: ordinary messages go out again (spec 20 §7.7). */
+    @Override
     public void synchronizationComplete() {
         if (ring.waitingTransAck) {
             queues.endSynchronization();
@@ -232,7 +226,7 @@ public final class Totem {
         }
     }
 
-    /** Asks that a held token come soon (spec 20 §5.9). */
+    @Override
     public void requestToken() {
         if (ring.tokenHeld && ring.state == TotemState.OPERATIONAL && isRunning()) {
             ring.tokenHeld = false;
@@ -254,10 +248,7 @@ public final class Totem {
         }
     }
 
-    /**
-     * Runs the action once every member of the ring has received what was delivered here so far, in a token visit before anything is
-     * sent in it. Members that do not come along to the next ring are not waited for.
-     */
+    @Override
     public void whenSafe(Runnable action) {
         safePoints.await(action);
     }

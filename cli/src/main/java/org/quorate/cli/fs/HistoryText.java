@@ -2,7 +2,6 @@ package org.quorate.cli.fs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.clusterfs.journal.PathHistory.Kind;
 import org.quorate.clusterfs.journal.PathHistory.Version;
 import org.quorate.clusterfs.tree.Errno;
@@ -167,9 +167,7 @@ public final class HistoryText {
 
     /** One document, {@code quorate.fs.history}. */
     public String json(int most) {
-        ObjectNode document = new ObjectMapper().createObjectNode();
-        document.put("schema", "quorate.fs.history");
-        document.put("version", 1);
+        ObjectNode document = JsonDocument.begin("quorate.fs.history");
         document.put("path", path);
         ArrayNode array = document.putArray("versions");
         for (int i = versions.size() - 1; i >= Math.max(0, versions.size() - most); i--) {

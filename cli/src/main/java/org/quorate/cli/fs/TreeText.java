@@ -1,6 +1,5 @@
 package org.quorate.cli.fs;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.TreeReport;
 
@@ -42,9 +42,7 @@ public final class TreeText {
 
     /** One document, {@code quorate.fs.entries}. */
     public static String json(List<Listing.Line> lines) {
-        ObjectNode document = new ObjectMapper().createObjectNode();
-        document.put("schema", "quorate.fs.entries");
-        document.put("version", 1);
+        ObjectNode document = JsonDocument.begin("quorate.fs.entries");
         ArrayNode entries = document.putArray("entries");
         for (Listing.Line line : lines) {
             ObjectNode entry = entries.addObject();
@@ -99,9 +97,7 @@ public final class TreeText {
 
     /** The same as one document, {@code quorate.fs.state}. */
     public static String json(TreeReport report, boolean isRunning) {
-        ObjectNode document = new ObjectMapper().createObjectNode();
-        document.put("schema", "quorate.fs.state");
-        document.put("version", 1);
+        ObjectNode document = JsonDocument.begin("quorate.fs.state");
         document.put("running", isRunning);
         document.set("quorate", isRunning ? BooleanNode.valueOf(report.quorate()) : NullNode.instance);
         document.put("tree_version", new BigInteger(Long.toUnsignedString(report.version())));

@@ -39,7 +39,7 @@ public final class ConfigurationText {
 
     /** One document, {@code quorate.config}. */
     public static String json(String file, List<EffectiveValue> values) {
-        ObjectNode json = StateJson.begin("quorate.config").put("file", file);
+        ObjectNode json = JsonDocument.begin("quorate.config").put("file", file);
         ArrayNode keys = json.putArray("keys");
         for (EffectiveValue value : values) {
             keys.addObject()

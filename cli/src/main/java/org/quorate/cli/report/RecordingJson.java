@@ -42,7 +42,7 @@ public final class RecordingJson {
                 json.put("what", impossible.reason());
             }
         }
-        return StateJson.headed("quorate.replay", json);
+        return JsonDocument.headed("quorate.replay", json);
     }
 
     /** One input and what it did. */
@@ -54,6 +54,6 @@ public final class RecordingJson {
         json.put("input", RecordingText.input(input.input()));
         ArrayNode done = json.putArray("effects");
         effects.forEach(done::add);
-        return StateJson.headed("quorate.replay-step", json);
+        return JsonDocument.headed("quorate.replay-step", json);
     }
 }

@@ -1,15 +1,13 @@
 package org.quorate.cli.simulate;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.simulation.OrderHistory;
 
 /** The timeline as one JSON object, schema {@code quorate.simulation} (docs/json.md). Times are seconds of virtual time. */
 public final class TimelineJson {
-    private static final int VERSION = 1;
-
     private TimelineJson() {}
 
     /**
@@ -17,9 +15,7 @@ public final class TimelineJson {
      */
     public static String render(
             Timeline timeline, OrderHistory traffic, long seed, long fingerprint, String violation) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("schema", "quorate.simulation");
-        json.put("version", VERSION);
+        ObjectNode json = JsonDocument.begin("quorate.simulation");
         json.put("seed", seed);
         json.put("fingerprint", Long.toHexString(fingerprint));
         json.put("duration", seconds(timeline.endNanos()));
@@ -27,7 +23,7 @@ public final class TimelineJson {
         ArrayNode nodes = json.putArray("nodes");
         for (int id : timeline.nodeIds()) {
             ObjectNode node = nodes.addObject();
-            node.put("id", id);
+            node.put("id", Integer.toUnsignedLong(id));
             node.put("title", timeline.title(id));
             ArrayNode states = node.putArray("states");
             for (NodeState state : timeline.states(id)) {
@@ -35,7 +31,7 @@ public final class TimelineJson {
                 entry.put("from", seconds(state.fromNanos()));
                 entry.put("state", state.kind().name().toLowerCase(Locale.ROOT));
                 ArrayNode members = entry.putArray("members");
-                state.members().forEach(members::add);
+                state.members().forEach(member -> members.add(Integer.toUnsignedLong(member)));
             }
         }
         ArrayNode events = json.putArray("events");
@@ -44,7 +40,7 @@ public final class TimelineJson {
             event.put("at", seconds(entry.nanos()));
             event.put("kind", entry.isAction() ? "action" : "node");
             if (entry.nodeId() != 0) {
-                event.put("node", entry.nodeId());
+                event.put("node", Integer.toUnsignedLong(entry.nodeId()));
             }
             event.put("text", entry.text());
         }

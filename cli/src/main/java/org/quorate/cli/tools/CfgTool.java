@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.quorate.base.StatusCode;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.cli.report.LinkText;
-import org.quorate.cli.report.StateJson;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.daemon.control.ClusterAccess;
@@ -156,7 +156,7 @@ public final class CfgTool {
 
     private void print(LinkStatus status, boolean nodes) {
         if (json) {
-            environment.out().println(StateJson.links(status));
+            environment.out().println(JsonDocument.links(status));
         } else {
             environment.out().print(nodes ? LinkText.nodes(status) : LinkText.status(status, brief));
         }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
-import org.quorate.cli.report.StateJson;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
@@ -118,7 +118,7 @@ public final class CmapCtl {
 
     private void print(String key, CmapValue value) {
         if (json) {
-            environment.out().println(StateJson.cmapEntry(key, value));
+            environment.out().println(JsonDocument.cmapEntry(key, value));
             return;
         }
         String name = quiet ? "" : key + " (";

@@ -7,8 +7,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
+import org.quorate.cli.report.JsonDocument;
 import org.quorate.cli.report.QuorumText;
-import org.quorate.cli.report.StateJson;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.QuorumStatus;
@@ -148,7 +148,7 @@ public final class QuorumTool {
 
     private int status(QuorumStatus status) {
         if (json) {
-            environment.out().println(StateJson.quorum(status));
+            environment.out().println(JsonDocument.quorum(status));
             return status.quorate() ? 0 : NOT_QUORATE;
         }
         if (status.votes() == null) {
@@ -161,7 +161,7 @@ public final class QuorumTool {
 
     private int list(QuorumStatus status) {
         if (json) {
-            environment.out().println(StateJson.quorum(status));
+            environment.out().println(JsonDocument.quorum(status));
         } else {
             environment.out().print(text().membership(status));
         }

@@ -3,8 +3,6 @@ package org.quorate.config.cmap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.quorate.config.key.Key;
-import org.quorate.config.key.Keys;
 
 /** Which keys clients may not write (spec 50 §9, spec 30 §7.3). */
 final class ReadOnlyKeys {
@@ -17,17 +15,32 @@ final class ReadOnlyKeys {
             "system.",
             "nodelist.");
 
-    private final Set<String> keys = new HashSet<>(
-            List.of("config.reload_in_progress", "config.totemconfig_reload_in_progress", "nodelist.local_node_pos"));
+    private final Set<String> keys = new HashSet<>(List.of(
+            "totem.crypto_cipher",
+            "totem.crypto_hash",
+            "totem.crypto_model",
+            "totem.keyfile",
+            "totem.key",
+            "totem.secauth",
+            "totem.ip_version",
+            "totem.ip_dscp",
+            "totem.rrp_mode",
+            "totem.transport",
+            "totem.cluster_name",
+            "totem.netmtu",
+            "totem.threads",
+            "totem.version",
+            "totem.nodeid",
+            "totem.clear_node_high_bit",
+            "config.reload_in_progress",
+            "config.totemconfig_reload_in_progress",
+            "nodelist.local_node_pos"));
 
     void add(String key) {
         keys.add(key);
     }
 
     boolean contains(String key) {
-        Key described = Keys.find(key);
-        return keys.contains(key)
-                || (described != null && described.isReadOnly())
-                || PREFIXES.stream().anyMatch(key::startsWith);
+        return keys.contains(key) || PREFIXES.stream().anyMatch(key::startsWith);
     }
 }

@@ -40,7 +40,6 @@ public final class Key {
     private boolean isZeroDefault;
     private boolean isFlag;
     private boolean isPublished;
-    private boolean isReadOnly;
     private boolean isSecret;
 
     Key(Section section, String name, CmapType type) {
@@ -149,11 +148,6 @@ public final class Key {
         return this;
     }
 
-    Key readOnly() {
-        isReadOnly = true;
-        return this;
-    }
-
     Key secret() {
         isSecret = true;
         return this;
@@ -228,11 +222,6 @@ public final class Key {
     /** Whether it is {@code yes} or {@code no}, as a number 1 or 0. */
     public boolean isFlag() {
         return isFlag;
-    }
-
-    /** Whether clients may not change it in the running map. */
-    public boolean isReadOnly() {
-        return isReadOnly;
     }
 
     /** Whether its value is not to be shown. */

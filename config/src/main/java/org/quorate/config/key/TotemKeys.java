@@ -13,40 +13,35 @@ public final class TotemKeys {
     // ---- what only a start reads
 
     public static final Key VERSION =
-            TOTEM.u32("version").range("2").onReload(Reload.FIXED).readOnly().means("of the file's format; required");
+            TOTEM.u32("version").range("2").onReload(Reload.FIXED).means("of the file's format; required");
     public static final Key THREADS =
-            TOTEM.u32("threads").onReload(Reload.FIXED).readOnly().means("no effect");
+            TOTEM.u32("threads").onReload(Reload.FIXED).means("no effect");
     public static final Key IP_VERSION = TOTEM.text("ip_version")
             .oneOf("ipv4", "ipv6", "ipv6-4", "ipv4-6")
             .orRefused("Invalid ip_version type")
             .derivedText("ipv6-4, with udp ipv4", others -> isTransport(others, "udp") ? "ipv4" : "ipv6-4")
             .onReload(Reload.FIXED)
-            .readOnly()
             .means("which address of a name is taken");
     public static final Key IP_DSCP = TOTEM.u8("ip_dscp")
             .range("0 to 63, or a name such as ef")
             .byDefault(0)
             .onReload(Reload.FIXED)
-            .readOnly()
             .means("class of traffic of the ring's packets; corosync has it from 3.1.10 on");
     public static final Key RRP_MODE =
-            TOTEM.text("rrp_mode").onReload(Reload.FIXED).readOnly().means("no effect; of corosync 2");
+            TOTEM.text("rrp_mode").onReload(Reload.FIXED).means("no effect; of corosync 2");
     public static final Key NETMTU = TOTEM.u32("netmtu")
             .unit("bytes")
             .derived("65536 with knet, else 1500", others -> isTransport(others, "knet") ? 65536 : 1500)
             .zeroIsDefault()
             .onReload(Reload.FIXED)
-            .readOnly()
             .means("largest packet that the ring hands to the transport");
     public static final Key TRANSPORT = TOTEM.text("transport")
             .oneOf("knet", "udpu", "udp")
             .byDefault("knet")
             .onReload(Reload.FIXED)
-            .readOnly()
             .means("how packets travel");
     public static final Key CLUSTER_NAME = TOTEM.text("cluster_name")
             .onReload(Reload.FIXED)
-            .readOnly()
             .means("the cluster file system knows its cluster by it; udp makes its multicast address of it");
     public static final Key LINK_MODE = TOTEM.text("link_mode")
             .oneOf("passive", "active", "rr")
@@ -56,37 +51,31 @@ public final class TotemKeys {
     public static final Key CLEAR_NODE_HIGH_BIT = TOTEM.text("clear_node_high_bit")
             .flag(false)
             .onReload(Reload.STORED)
-            .readOnly()
             .means("keeps node ids that are made of addresses below 2147483648");
 
     // ---- crypto
 
     public static final Key SECAUTH =
-            TOTEM.text("secauth").oneOf("on", "off").byDefault("off").readOnly().means("short for aes256 with sha256");
+            TOTEM.text("secauth").oneOf("on", "off").byDefault("off").means("short for aes256 with sha256");
     public static final Key CRYPTO_MODEL = TOTEM.text("crypto_model")
             .oneOf("nss", "openssl")
             .orRefused("Invalid crypto model. Should be nss or openssl")
             .byDefault("nss")
-            .readOnly()
             .means("corosync's library; packets are the same with both");
     public static final Key CRYPTO_HASH = TOTEM.text("crypto_hash")
             .oneOf("none", "md5", "sha1", "sha256", "sha384", "sha512")
             .orRefused("Invalid hash type. Should be none, md5, sha1, sha256, sha384 or sha512")
             .derivedText("none, with secauth sha256", others -> withSecauth(others, "sha256"))
-            .readOnly()
             .means("authenticates packets");
     public static final Key CRYPTO_CIPHER = TOTEM.text("crypto_cipher")
             .oneOf("none", "aes256", "aes192", "aes128")
             .orRefused("Invalid cipher type. Should be none, aes256, aes192 or aes128")
             .derivedText("none, with secauth aes256", others -> withSecauth(others, "aes256"))
-            .readOnly()
             .means("encrypts packets; needs a hash");
     public static final Key KEYFILE = TOTEM.text("keyfile")
             .byDefault("/etc/corosync/authkey")
-            .readOnly()
             .means("file with the cluster's key, 128 bytes or more");
-    public static final Key KEY =
-            TOTEM.text("key").secret().readOnly().means("the key itself, used if no keyfile is named");
+    public static final Key KEY = TOTEM.text("key").secret().means("the key itself, used if no keyfile is named");
 
     // ---- the ring protocol
 
@@ -239,7 +228,7 @@ public final class TotemKeys {
             .means("a node that joins with a lower one than the others ends; 0: not compared");
 
     static {
-        TOTEM.u32("nodeid").readOnly().means("no effect; ids are in the node list");
+        TOTEM.u32("nodeid").means("no effect; ids are in the node list");
         TOTEM.text("cluster_uuid").means("no effect; pcs writes it");
         for (String name : List.of(
                 "rrp_token_expired_timeout",

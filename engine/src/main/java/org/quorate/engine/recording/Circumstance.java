@@ -12,7 +12,7 @@ public sealed interface Circumstance {
     /**
      * What one attempt to open a datagram gave.
      *
-     * @param result of {@link org.quorate.knet.PacketProtection#open}
+     * @param result of {@link org.quorate.knet.crypto.PacketProtection#open}
      */
     record Opened(int result) implements Circumstance {}
 

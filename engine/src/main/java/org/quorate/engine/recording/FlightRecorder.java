@@ -12,7 +12,7 @@ import org.quorate.engine.LocalClient;
 import org.quorate.engine.NodeInput;
 import org.quorate.engine.NodeSurroundings;
 import org.quorate.engine.StoredState;
-import org.quorate.knet.PacketProtection;
+import org.quorate.knet.crypto.PacketProtection;
 
 /**
  * Keeps a node's inputs in a bounded memory, so that what it did can be told, and run again as long as its start is among them.

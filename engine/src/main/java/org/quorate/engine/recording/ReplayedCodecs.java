@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.knet.MessageCodec;
+import org.quorate.knet.compress.MessageCodec;
 
 /**
  * Compression in a replay. Where the payloads are zeros it would give something else than it did then, so it is not done: lengths

@@ -15,7 +15,7 @@ import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeInput;
 import org.quorate.engine.NodeSurroundings;
-import org.quorate.knet.PacketProtection;
+import org.quorate.knet.crypto.PacketProtection;
 
 /**
  * A node that is run again, with surroundings that give it what it got: time, datagrams, requests, random values, files. What it

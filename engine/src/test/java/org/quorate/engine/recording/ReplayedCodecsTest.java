@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.knet.MessageCodec;
+import org.quorate.knet.compress.MessageCodec;
 
 /** Compression in the replay of a recording without payloads: what the recording says, and nothing else. */
 final class ReplayedCodecsTest {

@@ -8,7 +8,6 @@ import io.airlift.compress.lzo.LzoCompressor;
 import io.airlift.compress.lzo.LzoDecompressor;
 import io.airlift.compress.zstd.ZstdCompressor;
 import io.airlift.compress.zstd.ZstdDecompressor;
-import org.quorate.knet.MessageCodec;
 
 /** Raw LZ4 and LZO1X blocks, and zstd frames. The level is not used: each has one speed here. */
 final class BlockCodec implements MessageCodec {

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
-import org.quorate.knet.MessageCodec;
 import org.quorate.knet.packet.Protocol;
 
 /**

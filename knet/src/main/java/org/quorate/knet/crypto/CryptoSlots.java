@@ -7,7 +7,6 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.CryptoParameters;
-import org.quorate.knet.PacketProtection;
 import org.quorate.knet.packet.Protocol;
 
 /**

@@ -9,7 +9,6 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.config.CryptoParameters;
-import org.quorate.knet.PacketProtection;
 
 /**
  * One crypto configuration: {@code salt || AES-CBC(packet || PKCS#7) || HMAC}, or {@code packet || HMAC} (spec 10 §4.2).

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Log;
-import org.quorate.knet.MessageCodec;
 import org.quorate.knet.Vectors;
 import org.quorate.knet.Vectors.Vector;
 import org.quorate.knet.packet.DataPacket;

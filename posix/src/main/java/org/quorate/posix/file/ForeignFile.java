@@ -11,8 +11,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.libc.CallState;
-import org.quorate.posix.libc.Descriptor;
 import org.quorate.posix.libc.Libc;
 
 /**

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
 import org.quorate.posix.event.Poll;
 import org.quorate.posix.libc.CallState;
-import org.quorate.posix.libc.Descriptor;
 import org.quorate.posix.libc.Libc;
 
 /**

@@ -3,7 +3,7 @@ package org.quorate.posix.local;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.Descriptor;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.libc.SocketStructures;
 
 /**

@@ -12,8 +12,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.libc.CallState;
-import org.quorate.posix.libc.Descriptor;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.libc.CallState;
-import org.quorate.posix.libc.Descriptor;
 import org.quorate.posix.libc.Libc;
 
 /**

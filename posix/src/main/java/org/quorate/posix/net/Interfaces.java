@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.libc.CallState;
-import org.quorate.posix.libc.Descriptor;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 

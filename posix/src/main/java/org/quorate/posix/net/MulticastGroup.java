@@ -7,7 +7,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.Descriptor;
+import org.quorate.posix.descriptor.Descriptor;
 
 /**
  * A multicast group, or all hosts of a network by broadcast, as seen from one interface of this machine.

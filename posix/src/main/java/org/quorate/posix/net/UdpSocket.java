@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.libc.CallState;
-import org.quorate.posix.libc.Descriptor;
 import org.quorate.posix.libc.Libc;
 
 /**

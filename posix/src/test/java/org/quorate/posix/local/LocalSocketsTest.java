@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.base.log.Level;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
 import org.quorate.posix.event.Epoll;
-import org.quorate.posix.libc.Descriptor;
 import org.quorate.posix.libc.SocketStructures;
 
 class LocalSocketsTest {

@@ -14,11 +14,11 @@ import org.quorate.base.time.Timers;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.services.AddressBook;
-import org.quorate.services.ServiceHost;
+import org.quorate.services.framework.AddressBook;
 import org.quorate.services.framework.MessageSource;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceEngine;
+import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 
 /** Reload, kill, shutdown and crypto changes, agreed between nodes (spec 30 §6). */

@@ -16,7 +16,7 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 import org.quorate.base.wire.Endian;
-import org.quorate.services.AddressBook;
+import org.quorate.services.framework.AddressBook;
 import org.quorate.services.framework.MessageSource;
 import org.quorate.services.framework.NodeLists;
 import org.quorate.services.framework.ServiceChannel;

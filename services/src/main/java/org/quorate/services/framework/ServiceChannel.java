@@ -1,8 +1,8 @@
 package org.quorate.services.framework;
 
 import java.util.ArrayDeque;
-import org.quorate.services.OrderedSender;
 import org.quorate.totem.Group;
+import org.quorate.totem.OrderedSender;
 
 /**
  * The services' way onto the ring. A service whose message must not be lost {@link #send}s it: when the ring's queue is full it

@@ -10,12 +10,12 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 import org.quorate.base.wire.Endian;
-import org.quorate.services.OrderedSender;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.SyncParticipant;
 import org.quorate.services.framework.SyncProgress;
 import org.quorate.totem.Group;
+import org.quorate.totem.OrderedSender;
 
 /**
  * After every regular configuration all members walk through the same services in ascending order, with a barrier after each,

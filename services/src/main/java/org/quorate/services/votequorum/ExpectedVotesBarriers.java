@@ -2,7 +2,7 @@ package org.quorate.services.votequorum;
 
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.services.ServiceHost;
+import org.quorate.services.framework.ServiceHost;
 
 /** Below what expected votes do not fall: by allow_downscale, and by expected_votes_tracking, which outlives the process. */
 final class ExpectedVotesBarriers {

@@ -10,11 +10,11 @@ import org.quorate.base.RingId;
 import org.quorate.base.log.Log;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.services.AddressBook;
-import org.quorate.services.OrderedSender;
+import org.quorate.services.framework.AddressBook;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceCounters;
 import org.quorate.totem.Group;
+import org.quorate.totem.OrderedSender;
 
 /** The service of node 5 with no ring below it: the test says what is delivered, and sees what is sent. */
 final class LoneCpg {

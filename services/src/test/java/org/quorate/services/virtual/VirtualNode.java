@@ -16,13 +16,13 @@ import org.quorate.base.log.Subsystem;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.services.AddressBook;
-import org.quorate.services.OrderedSender;
-import org.quorate.services.ServiceHost;
 import org.quorate.services.Services;
 import org.quorate.services.StartResult;
+import org.quorate.services.framework.AddressBook;
+import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.Group;
+import org.quorate.totem.OrderedSender;
 
 /** One run of a node's services on a {@link VirtualCluster}; a restarted node is a new object. */
 public final class VirtualNode implements OrderedSender, ServiceHost, Log, AddressBook {

@@ -26,7 +26,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.engine.CpgConfiguration;
-import org.quorate.engine.QuorumStatus;
+import org.quorate.engine.QuorumView;
 import org.quorate.services.cpg.CpgMember;
 import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedNode;
@@ -542,7 +542,7 @@ public final class FileSystemProcess {
     }
 
     /** Quorum as the engine has it now, for who looks from outside. */
-    public @Nullable QuorumStatus engineQuorum() {
+    public @Nullable QuorumView engineQuorum() {
         return hasEngine() ? node.node().quorumStatus() : null;
     }
 }

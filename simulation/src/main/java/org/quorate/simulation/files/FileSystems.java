@@ -16,20 +16,12 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.replication.Settings;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
-import org.quorate.engine.QuorumStatus;
+import org.quorate.engine.QuorumView;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.Observer;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.TreeLineage.Point;
-import org.quorate.simulation.invariant.AcknowledgedWrites;
-import org.quorate.simulation.invariant.BoundedWaits;
-import org.quorate.simulation.invariant.EqualTrees;
-import org.quorate.simulation.invariant.ExclusiveLocks;
-import org.quorate.simulation.invariant.FilesRecovery;
-import org.quorate.simulation.invariant.InvariantViolation;
-import org.quorate.simulation.invariant.MajorityWrites;
-import org.quorate.simulation.invariant.PartedTrees;
-import org.quorate.simulation.invariant.StoredTree;
 import org.quorate.totem.ConfigurationChange;
 
 /**
@@ -207,8 +199,8 @@ public final class FileSystems implements Observer {
      * each had left of the ring before, and the processes still take all for members that were in that one.
      */
     public boolean areInOneRing(FileSystemProcess one, FileSystemProcess other) {
-        QuorumStatus ofOne = one.engineQuorum();
-        QuorumStatus ofOther = other.engineQuorum();
+        QuorumView ofOne = one.engineQuorum();
+        QuorumView ofOther = other.engineQuorum();
         return ofOne != null
                 && ofOther != null
                 && ofOne.ringId().equals(ofOther.ringId())

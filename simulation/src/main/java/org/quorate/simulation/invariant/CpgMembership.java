@@ -2,6 +2,7 @@ package org.quorate.simulation.invariant;
 
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.OrderHistory;
 import org.quorate.simulation.OrderHistory.MemberId;
 import org.quorate.simulation.SimulatedCluster;

@@ -3,6 +3,7 @@ package org.quorate.simulation.invariant;
 import org.quorate.base.RingId;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.OrderHistory.MessageId;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.wire.CommitToken;

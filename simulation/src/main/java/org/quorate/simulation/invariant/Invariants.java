@@ -8,6 +8,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.Observer;
 import org.quorate.simulation.OrderHistory;
 import org.quorate.simulation.RunHash;

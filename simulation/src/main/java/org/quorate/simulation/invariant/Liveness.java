@@ -10,7 +10,8 @@ import java.util.List;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.TotemParameters;
-import org.quorate.engine.QuorumStatus;
+import org.quorate.engine.QuorumView;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
@@ -44,18 +45,18 @@ public final class Liveness {
     public static List<String> stragglers(SimulatedCluster cluster) {
         List<String> stragglers = new ArrayList<>();
         List<SimulatedNode> nodes = cluster.nodes();
-        QuorumStatus first = null;
+        QuorumView first = null;
         for (SimulatedNode node : nodes) {
             if (!node.isRunning() || node.isStopping()) {
                 stragglers.add(node + (node.isRunning() ? " is stopping" : " does not run"));
                 continue;
             }
-            QuorumStatus status = node.node().quorumStatus();
+            QuorumView status = node.node().quorumStatus();
             first = first == null ? status : first;
             if (status.members().size() != nodes.size() || !status.ringId().equals(first.ringId())) {
                 stragglers.add(node + " is in ring " + status.ringId() + " with "
                         + status.members().stream()
-                                .map(QuorumStatus.Voter::nodeId)
+                                .map(QuorumView.Voter::nodeId)
                                 .toList());
             }
         }

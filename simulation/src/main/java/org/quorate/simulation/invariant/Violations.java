@@ -1,6 +1,7 @@
 package org.quorate.simulation.invariant;
 
 import org.jspecify.annotations.Nullable;
+import org.quorate.simulation.InvariantViolation;
 
 /** The first violation of a run; later ones follow from it. */
 final class Violations {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.engine.QuorumStatus;
+import org.quorate.engine.QuorumView;
 import org.quorate.simulation.SimulatedNode;
 
 /** What a script demands of the cluster at an instant. */
@@ -22,7 +22,7 @@ public sealed interface Condition {
 
         /** As {@link #failure}, of one node. */
         @Nullable
-        String failure(SimulatedNode node, QuorumStatus status);
+        String failure(SimulatedNode node, QuorumView status);
 
         @Override
         default @Nullable String failure(ScenarioRun run) {
@@ -37,8 +37,8 @@ public sealed interface Condition {
         }
     }
 
-    private static List<Integer> members(QuorumStatus status) {
-        return status.members().stream().map(QuorumStatus.Voter::nodeId).toList();
+    private static List<Integer> members(QuorumView status) {
+        return status.members().stream().map(QuorumView.Voter::nodeId).toList();
     }
 
     /** The nodes are in one installed ring, nobody else is with them. */
@@ -48,7 +48,7 @@ public sealed interface Condition {
         }
 
         @Override
-        public @Nullable String failure(SimulatedNode node, QuorumStatus status) {
+        public @Nullable String failure(SimulatedNode node, QuorumView status) {
             List<Integer> members = members(status);
             return new TreeSet<>(members).equals(new TreeSet<>(nodeIds))
                     ? null
@@ -68,7 +68,7 @@ public sealed interface Condition {
         }
 
         @Override
-        public @Nullable String failure(SimulatedNode node, QuorumStatus status) {
+        public @Nullable String failure(SimulatedNode node, QuorumView status) {
             return status.quorate() == expected
                     ? null
                     : node + " is " + (expected ? "not " : "") + "quorate in ring " + status.ringId() + " with "

@@ -11,9 +11,9 @@ import org.quorate.simulation.OrderHistory;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.FileSystems;
+import org.quorate.simulation.files.FilesRecovery;
 import org.quorate.simulation.files.SimulatedFileSystem;
 import org.quorate.simulation.invariant.CpgMembership;
-import org.quorate.simulation.invariant.FilesRecovery;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 

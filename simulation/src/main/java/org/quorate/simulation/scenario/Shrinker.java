@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.quorate.simulation.invariant.InvariantViolation;
+import org.quorate.simulation.InvariantViolation;
 
 /**
  * Makes a failing scenario smaller while it fails in the same way: fewer steps, fewer nodes, one link, no crypto, less traffic. The

@@ -1,7 +1,7 @@
 package org.quorate.simulation.mutation;
 
 import java.util.function.LongFunction;
-import org.quorate.simulation.RandomFaults;
+import org.quorate.simulation.scenario.RandomFaults;
 
 /** Runs a seed; loaded together with a mutant, so that what it calls is the mutant. */
 public final class MutantRun implements LongFunction<String> {

@@ -1,11 +1,8 @@
-package org.quorate.simulation.invariant;
+package org.quorate.simulation.files;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replication.Mode;
-import org.quorate.simulation.files.Acknowledgement;
-import org.quorate.simulation.files.FileSystemProcess;
-import org.quorate.simulation.files.FileSystems;
-import org.quorate.simulation.files.SimulatedFileSystem;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
@@ -16,12 +13,11 @@ import org.quorate.simulation.files.TreeLineage.Point;
  *
  * <p>As with {@link EqualTrees} only members count whose engines are in one ring, in which all have delivered the same.
  */
-public final class PartedTrees {
+final class PartedTrees {
     private PartedTrees() {}
 
     /** What was found when a write was acknowledged; null if nothing. */
-    public static @Nullable InvariantViolation violation(
-            FileSystems all, Acknowledgement write, FileSystemProcess process) {
+    static @Nullable InvariantViolation violation(FileSystems all, Acknowledgement write, FileSystemProcess process) {
         for (SimulatedFileSystem machine : all.machines()) {
             FileSystemProcess other = machine.process();
             Point state = machine.store().state();
@@ -49,7 +45,7 @@ public final class PartedTrees {
     }
 
     /** What was found when a node took over a leader's tree; null if nothing. */
-    public static @Nullable InvariantViolation violation(int nodeId, long ownVersion, long version) {
+    static @Nullable InvariantViolation violation(int nodeId, long ownVersion, long version) {
         return Long.compareUnsigned(version, ownVersion) >= 0
                 ? null
                 : new InvariantViolation(

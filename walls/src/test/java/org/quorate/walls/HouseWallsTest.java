@@ -1,14 +1,24 @@
 package org.quorate.walls;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -107,78 +117,61 @@ class HouseWallsTest {
                 .because("every native call is in posix"));
     }
 
+    /** The table of docs/architecture.md: each module with those that it may use. */
+    private static Map<String, List<String>> rooms() throws IOException {
+        Map<String, List<String>> rooms = new LinkedHashMap<>();
+        Matcher row = Pattern.compile("(?m)^\\| `([a-z]+)` \\|.*\\| ([a-z, ]+) \\|$")
+                .matcher(Files.readString(Path.of("../docs/architecture.md")));
+        while (row.find()) {
+            rooms.put(
+                    row.group(1),
+                    switch (row.group(2)) {
+                        case "nothing" -> List.of();
+                        case "all above" -> List.copyOf(rooms.keySet());
+                        default -> List.of(row.group(2).split(", "));
+                    });
+        }
+        return rooms;
+    }
+
     @Test
-    void arrowsOnlyGoUp() {
-        check(layeredArchitecture()
-                .consideringOnlyDependenciesInLayers()
-                .layer("base")
-                .definedBy("org.quorate.base..")
-                .layer("config")
-                .definedBy("org.quorate.config..")
-                .layer("knet")
-                .definedBy("org.quorate.knet..")
-                .layer("totem")
-                .definedBy("org.quorate.totem..")
-                .layer("services")
-                .definedBy("org.quorate.services..")
-                .layer("engine")
-                .definedBy("org.quorate.engine..")
-                .layer("simulation")
-                .definedBy("org.quorate.simulation..")
-                .layer("clusterfs")
-                .definedBy("org.quorate.clusterfs..")
-                .layer("posix")
-                .definedBy("org.quorate.posix..")
-                .layer("ipc")
-                .definedBy("org.quorate.ipc..")
-                .layer("client")
-                .definedBy("org.quorate.client..")
-                .layer("runtime")
-                .definedBy("org.quorate.runtime..")
-                .layer("embedded")
-                .definedBy("org.quorate.embedded..")
-                .layer("testkit")
-                .definedBy("org.quorate.testkit..")
-                .layer("pmxcfs")
-                .definedBy("org.quorate.pmxcfs..")
-                .layer("daemon")
-                .definedBy("org.quorate.daemon..")
-                .layer("cli")
-                .definedBy("org.quorate.cli..")
-                .whereLayer("base")
-                .mayNotAccessAnyLayer()
-                .whereLayer("config")
-                .mayOnlyAccessLayers("base")
-                .whereLayer("knet")
-                .mayOnlyAccessLayers("base", "config")
-                .whereLayer("totem")
-                .mayOnlyAccessLayers("base", "config")
-                .whereLayer("services")
-                .mayOnlyAccessLayers("base", "config", "totem")
-                .whereLayer("engine")
-                .mayOnlyAccessLayers("base", "config", "knet", "totem", "services")
-                .whereLayer("simulation")
-                .mayOnlyAccessLayers("base", "config", "knet", "totem", "services", "engine", "clusterfs")
-                .whereLayer("clusterfs")
-                .mayOnlyAccessLayers("base", "posix")
-                .whereLayer("posix")
-                .mayOnlyAccessLayers("base")
-                .whereLayer("ipc")
-                .mayOnlyAccessLayers("base", "posix")
-                .whereLayer("client")
-                .mayOnlyAccessLayers("base", "config", "ipc", "posix")
-                .whereLayer("runtime")
-                .mayOnlyAccessLayers("base", "config", "knet", "totem", "services", "engine", "posix", "ipc")
-                .whereLayer("embedded")
-                .mayOnlyAccessLayers(
-                        "base", "config", "knet", "totem", "services", "engine", "posix", "ipc", "client", "runtime")
-                .whereLayer("testkit")
-                .mayOnlyAccessLayers(
-                        "base", "config", "services", "engine", "simulation", "posix", "ipc", "client", "runtime")
-                .whereLayer("pmxcfs")
-                .mayOnlyAccessLayers("base", "config", "posix", "ipc", "client", "clusterfs")
-                .whereLayer("cli")
-                .mayNotBeAccessedByAnyLayer());
+    void theTableHasEveryModuleInTheOrderOfTheBuild() throws IOException {
+        assertThat(rooms().keySet())
+                .containsExactlyElementsOf(Pattern.compile("<module>(.*)</module>")
+                        .matcher(Files.readString(Path.of("../pom.xml")))
+                        .results()
+                        .map(module -> module.group(1))
+                        .toList());
+    }
+
+    /** Fails, too, for a module whose classes this one does not get to see. */
+    @Test
+    void arrowsOnlyGoUp() throws IOException {
+        Map<String, List<String>> rooms = rooms();
+        rooms.remove("walls");
+        List<String> above = new ArrayList<>();
+        rooms.forEach((room, allowed) -> {
+            assertThat(allowed).as("what %s may use stands above it", room).isSubsetOf(above);
+            above.add(room);
+            String[] forbidden = rooms.keySet().stream()
+                    .filter(other -> !other.equals(room) && !allowed.contains(other))
+                    .map(other -> "org.quorate." + other + "..")
+                    .toArray(String[]::new);
+            check(noClasses()
+                    .that()
+                    .resideInAPackage("org.quorate." + room + "..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(forbidden));
+        });
+    }
+
+    @Test
+    void packagesThatShipFormNoCircle() {
+        slices().matching("org.quorate.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(product.that(resideOutsideOfPackage("org.quorate.interop..")));
     }
 
     @Test
@@ -195,7 +188,7 @@ class HouseWallsTest {
                 .resideInAPackage("org.quorate.interop..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("org.quorate.simulation.invariant..")
+                .resideInAnyPackage("org.quorate.simulation.invariant..", "org.quorate.simulation.files..")
                 .because("clients of real nodes know nothing of what the simulator's invariants read"));
     }
 

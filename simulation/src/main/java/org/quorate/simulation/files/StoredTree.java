@@ -1,22 +1,21 @@
-package org.quorate.simulation.invariant;
+package org.quorate.simulation.files;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.simulation.files.FileSystemProcess;
-import org.quorate.simulation.files.SimulatedFileSystem;
+import org.quorate.simulation.InvariantViolation;
 
 /**
  * What is stored is the tree that was visible, at every instant, so that a process that is killed starts again with the tree it had
  * (spec 60 §3.3, §3.4): what a running node wrote can be loaded.
  */
-public final class StoredTree {
+final class StoredTree {
     private StoredTree() {}
 
     /** What was found; null if nothing. */
-    public static @Nullable InvariantViolation violation(SimulatedFileSystem machine, FileSystemProcess process) {
+    static @Nullable InvariantViolation violation(SimulatedFileSystem machine, FileSystemProcess process) {
         Tree stored;
         try {
             stored = machine.store().read();
@@ -42,7 +41,7 @@ public final class StoredTree {
     }
 
     /** A process could not start. */
-    public static InvariantViolation cannotBeLoaded(SimulatedFileSystem machine, String reason) {
+    static InvariantViolation cannotBeLoaded(SimulatedFileSystem machine, String reason) {
         return violation(machine, "what is stored cannot be loaded: " + reason);
     }
 

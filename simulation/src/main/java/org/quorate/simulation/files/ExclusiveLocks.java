@@ -1,12 +1,11 @@
-package org.quorate.simulation.invariant;
+package org.quorate.simulation.files;
 
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.quorate.simulation.files.FileSystems;
-import org.quorate.simulation.files.LockHolding;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
@@ -15,11 +14,11 @@ import org.quorate.simulation.files.TreeLineage.Point;
  *
  * <p>A lock that was taken by a change which may be lost, as {@link AcknowledgedWrites} has it, and is, was held by nobody.
  */
-public final class ExclusiveLocks {
+final class ExclusiveLocks {
     private ExclusiveLocks() {}
 
     /** What was found at rest; null if nothing. */
-    public static @Nullable InvariantViolation violation(FileSystems all) {
+    static @Nullable InvariantViolation violation(FileSystems all) {
         Point end = all.machines().getFirst().store().state();
         List<LockHolding> holdings = all.locks().stream()
                 .filter(holding -> end.comesFrom(holding.taken().point()))

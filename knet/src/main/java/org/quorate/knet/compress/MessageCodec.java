@@ -1,7 +1,6 @@
-package org.quorate.knet;
+package org.quorate.knet.compress;
 
 import java.io.IOException;
-import org.quorate.knet.compress.Compression;
 
 /**
  * One compression algorithm (spec 10 §7.1). Works on hostile input: it may fail in any way but not write more than it is given. A

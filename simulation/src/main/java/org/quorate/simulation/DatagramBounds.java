@@ -1,6 +1,4 @@
-package org.quorate.simulation.invariant;
-
-import org.quorate.simulation.SimulatedCluster;
+package org.quorate.simulation;
 
 /**
  * No storms (Totem, section 4: a processor sends a join when it learns something, and again after a timeout): the datagrams on their

@@ -1,8 +1,6 @@
-package org.quorate.services;
+package org.quorate.totem;
 
-import org.quorate.totem.Group;
-
-/** The ordered channel as services use it; implemented over totem. */
+/** The ordered channel as the layer above uses it. */
 public interface OrderedSender {
     /**
      * Queues one message to all members, this node included, in total order. The bytes are copied.
@@ -24,7 +22,7 @@ public interface OrderedSender {
     /** Synchronisation of all services is complete: totem uses its regular queue again (spec 20 §7.7). */
     void synchronizationComplete();
 
-    /** Asks for {@link org.quorate.totem.TotemListener#onTokenSent} soon, waking a held token. */
+    /** Asks for {@link TotemListener#onTokenSent} soon, waking a held token (spec 20 §5.9). */
     void requestToken();
 
     /**

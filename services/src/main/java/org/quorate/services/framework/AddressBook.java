@@ -1,4 +1,4 @@
-package org.quorate.services;
+package org.quorate.services.framework;
 
 import java.util.List;
 import org.quorate.base.IpAddress;

@@ -1,9 +1,7 @@
-package org.quorate.knet;
+package org.quorate.knet.crypto;
 
 import org.quorate.base.RandomSource;
 import org.quorate.config.CryptoParameters;
-import org.quorate.knet.crypto.PacketCrypto;
-import org.quorate.knet.crypto.PacketSizes;
 
 /**
  * What turns a packet into a datagram nobody else can read or make, and back (spec 10 §4). A node uses {@link #ENCRYPTING};

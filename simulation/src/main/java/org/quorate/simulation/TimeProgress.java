@@ -1,7 +1,4 @@
-package org.quorate.simulation.invariant;
-
-import org.quorate.simulation.SimulatedCluster;
-import org.quorate.simulation.SimulatedNode;
+package org.quorate.simulation;
 
 /**
  * No Zeno runs: what happens at one instant ends. An input that makes its own next input due at once keeps virtual time where it is

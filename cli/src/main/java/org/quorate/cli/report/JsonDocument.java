@@ -8,11 +8,11 @@ import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.daemon.control.StatusJson;
 
 /** What {@code --json} prints: one object, its schema named and versioned (docs/json.md). */
-public final class StateJson {
+public final class JsonDocument {
     /** Raised when a member changes its meaning or goes away; new members do not raise it. */
     private static final int VERSION = 1;
 
-    private StateJson() {}
+    private JsonDocument() {}
 
     public static String quorum(QuorumStatus status) {
         return headed("quorate.quorum", StatusJson.toJson(status));

@@ -1,13 +1,11 @@
-package org.quorate.simulation.invariant;
+package org.quorate.simulation.files;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replication.Mode;
 import org.quorate.clusterfs.tree.TreeIndex;
-import org.quorate.simulation.files.FileSystemProcess;
-import org.quorate.simulation.files.FileSystems;
-import org.quorate.simulation.files.SimulatedFileSystem;
+import org.quorate.simulation.InvariantViolation;
 
 /**
  * The tree is the same on every node (spec 60 §4): members of one group in one ring that are quorate, in step and have handled what
@@ -19,11 +17,11 @@ import org.quorate.simulation.files.SimulatedFileSystem;
  * <p>Left out is a ring in which not all members delivered the same: a message half sent when the ring before it ended is delivered by who
  * came along with its sender. Then members differ until they verify their trees, and are made equal.
  */
-public final class EqualTrees {
+final class EqualTrees {
     private EqualTrees() {}
 
     /** What was found; null if nothing. */
-    public static @Nullable InvariantViolation violation(FileSystems all) {
+    static @Nullable InvariantViolation violation(FileSystems all) {
         List<FileSystemProcess> comparable = new ArrayList<>();
         for (SimulatedFileSystem machine : all.machines()) {
             FileSystemProcess process = machine.process();
@@ -50,7 +48,7 @@ public final class EqualTrees {
     }
 
     /** Members compare their trees themselves, at one place in the order of messages. */
-    public static @Nullable InvariantViolation violation(int nodeId, String line) {
+    static @Nullable InvariantViolation violation(int nodeId, String line) {
         return line.startsWith("wrong checksum")
                 ? new InvariantViolation(
                         "EqualTrees", "node " + nodeId + " verified its tree, and another's was different: " + line)
@@ -83,7 +81,7 @@ public final class EqualTrees {
     }
 
     /** After all has been repaired and everybody is in step. */
-    public static @Nullable InvariantViolation violationAtRest(FileSystems all) {
+    static @Nullable InvariantViolation violationAtRest(FileSystems all) {
         FileSystemProcess first = null;
         for (SimulatedFileSystem machine : all.machines()) {
             FileSystemProcess process = machine.process();

@@ -1,8 +1,6 @@
-package org.quorate.simulation;
+package org.quorate.simulation.scenario;
 
-import org.quorate.simulation.scenario.RandomScenario;
-import org.quorate.simulation.scenario.Scenario;
-import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.SimulatedCluster;
 
 /**
  * A run of traffic under faults that one seed decides: of the network, of machines, their clocks and disks, of clients; then

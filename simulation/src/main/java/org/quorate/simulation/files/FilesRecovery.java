@@ -1,12 +1,10 @@
-package org.quorate.simulation.invariant;
+package org.quorate.simulation.files;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replication.Mode;
-import org.quorate.simulation.files.FileSystemProcess;
-import org.quorate.simulation.files.FileSystems;
-import org.quorate.simulation.files.SimulatedFileSystem;
+import org.quorate.simulation.InvariantViolation;
 
 /**
  * Once everything is repaired, all file systems are in one group, in step, and may write (spec 60 §4.7), within {@link #boundMillis}

@@ -1,4 +1,4 @@
-package org.quorate.simulation.invariant;
+package org.quorate.simulation;
 
 /** A promise was broken. */
 public final class InvariantViolation extends AssertionError {
@@ -6,7 +6,7 @@ public final class InvariantViolation extends AssertionError {
 
     private final String invariant;
 
-    InvariantViolation(String invariant, String text) {
+    public InvariantViolation(String invariant, String text) {
         super(invariant + ": " + text);
         this.invariant = invariant;
     }

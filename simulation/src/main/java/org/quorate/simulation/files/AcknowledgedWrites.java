@@ -1,14 +1,11 @@
-package org.quorate.simulation.invariant;
+package org.quorate.simulation.files;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
-import org.quorate.simulation.files.Acknowledgement;
-import org.quorate.simulation.files.FileSystemProcess;
-import org.quorate.simulation.files.FileSystems;
-import org.quorate.simulation.files.KnownFile;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
@@ -23,11 +20,11 @@ import org.quorate.simulation.files.TreeLineage.Point;
  * decide alike, those of the original's too. And a change made in a ring in which not all members have delivered the same
  * ({@link EqualTrees}), on the tree of a minority: the change itself reaches all, but makes another version of another tree. Where votes alone do not decide, nothing is promised.
  */
-public final class AcknowledgedWrites {
+final class AcknowledgedWrites {
     private AcknowledgedWrites() {}
 
     /** What was found at rest; null if nothing. */
-    public static @Nullable InvariantViolation violation(FileSystems all) {
+    static @Nullable InvariantViolation violation(FileSystems all) {
         FileSystemProcess any = all.machines().getFirst().process();
         if (any == null) {
             return null;

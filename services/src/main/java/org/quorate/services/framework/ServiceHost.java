@@ -1,8 +1,7 @@
-package org.quorate.services;
+package org.quorate.services.framework;
 
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
-import org.quorate.services.framework.ServiceId;
 
 /** What services ask of the node around them: effects beyond messages. */
 public interface ServiceHost {

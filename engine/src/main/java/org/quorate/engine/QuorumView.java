@@ -15,14 +15,14 @@ import org.quorate.services.votequorum.VotequorumInfo;
  * @param members of the ring, by node id
  * @param votes of this node's count, {@code null} without a provider
  */
-public record QuorumStatus(
+public record QuorumView(
         @Nullable String provider,
         int nodeId,
         RingId ringId,
         boolean quorate,
         List<Voter> members,
         @Nullable VotequorumInfo votes) {
-    public QuorumStatus {
+    public QuorumView {
         members = List.copyOf(members);
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.posix.libc;
+package org.quorate.posix.descriptor;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -8,6 +8,9 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.Libc;
+import org.quorate.posix.libc.SocketStructures;
 
 /** Calls every kind of file descriptor shares. */
 public final class Descriptor {
