@@ -63,24 +63,35 @@ final class NodeCommands {
         }
     }
 
-    /** {@code quorate stop N}. */
-    @Command(name = "stop", description = "Stop a node of the local cluster in order (SIGTERM): it tells the others.")
-    static final class Stop implements Callable<Integer> {
+    /** Ends a node, and shows what the others make of it. */
+    abstract static class Ending implements Callable<Integer> {
         @Mixin
-        private final LocalCluster local = new LocalCluster();
+        final LocalCluster local = new LocalCluster();
 
         @Mixin
         private final Aftermath aftermath = new Aftermath();
 
         @Parameters(paramLabel = "N", description = "Node id.")
-        private int id;
+        int id;
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
             Playground playground = local.playground();
             LocalNode node = LocalCluster.node(playground, id);
             Observation before = Observation.of(playground);
-            ProcessHandle daemon = local.daemon(node);
+            end(node, local.daemon(node));
+            aftermath.show(playground, before, now -> now.isWithout(id));
+            return ExitCode.OK;
+        }
+
+        abstract void end(LocalNode node, ProcessHandle daemon) throws CommandFailure, InterruptedException;
+    }
+
+    /** {@code quorate stop N}. */
+    @Command(name = "stop", description = "Stop a node of the local cluster in order (SIGTERM): it tells the others.")
+    static final class Stop extends Ending {
+        @Override
+        void end(LocalNode node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
             LocalCluster.endFiles(node, true, STOP_PATIENCE);
             if (!LocalNode.stop(daemon, STOP_PATIENCE)) {
                 throw new CommandFailure(
@@ -89,36 +100,19 @@ final class NodeCommands {
                                 + local.command("kill " + id));
             }
             System.out.println(node.name() + " stopped");
-            aftermath.show(playground, before, now -> now.isWithout(id));
-            return ExitCode.OK;
         }
     }
 
     /** {@code quorate kill N}. */
     @Command(name = "kill", description = "Kill a node of the local cluster (SIGKILL): the others have to notice.")
-    static final class Kill implements Callable<Integer> {
-        @Mixin
-        private final LocalCluster local = new LocalCluster();
-
-        @Mixin
-        private final Aftermath aftermath = new Aftermath();
-
-        @Parameters(paramLabel = "N", description = "Node id.")
-        private int id;
-
+    static final class Kill extends Ending {
         @Override
-        public Integer call() throws CommandFailure, InterruptedException {
-            Playground playground = local.playground();
-            LocalNode node = LocalCluster.node(playground, id);
-            Observation before = Observation.of(playground);
-            ProcessHandle daemon = local.daemon(node);
+        void end(LocalNode node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
             LocalCluster.endFiles(node, false, STOP_PATIENCE);
             if (!LocalNode.kill(daemon, STOP_PATIENCE)) {
                 throw new CommandFailure(node.name() + " could not be killed");
             }
             System.out.println(node.name() + " killed");
-            aftermath.show(playground, before, now -> now.isWithout(id));
-            return ExitCode.OK;
         }
     }
 
