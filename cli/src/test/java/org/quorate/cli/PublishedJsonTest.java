@@ -1,0 +1,141 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.base.RingId;
+import org.quorate.cli.report.JsonDocument;
+import org.quorate.config.cmap.CmapType;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.daemon.control.QuorumStatus;
+import org.quorate.services.report.QuorumFlag;
+import org.quorate.services.report.VoteSummary;
+
+/** What the commands print, docs/schema and docs/json.md have the same members. */
+final class PublishedJsonTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @RegisterExtension
+    private final CapturedConsole console = new CapturedConsole();
+
+    private final Map<String, List<JsonNode>> printed = new TreeMap<>();
+
+    @Test
+    void everyMemberIsPrintedFitsItsSchemaAndIsExplained(@TempDir Path directory) throws Exception {
+        askADaemon(directory);
+        askAFileSystem(directory);
+        run("config", "show", "--json", ConfigCommandTest.file(directory, "key: hush"));
+        run("simulate", "--json", "--nodes", "3", "--seed", "4", "--duration", "20s", "--faults", "all");
+        addWhatNeedsMoreThanADaemon();
+
+        try (Stream<Path> schemas = Files.list(Path.of("../docs/schema"))) {
+            assertThat(schemas.map(file -> file.getFileName().toString().replace(".json", "")))
+                    .containsExactlyInAnyOrderElementsOf(printed.keySet());
+        }
+        for (var kind : printed.entrySet()) {
+            compare(kind.getKey(), kind.getValue());
+        }
+    }
+
+    private static void compare(String name, List<JsonNode> documents) throws IOException {
+        JsonNode schema = JSON.readTree(Files.readString(Path.of("../docs/schema", name + ".json")));
+        Set<String> members = JsonMembers.close(schema, "");
+        var validator = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(schema);
+        Set<String> seen = new TreeSet<>();
+        for (JsonNode document : documents) {
+            assertThat(validator.validate(document))
+                    .as("%s against docs/schema", name)
+                    .isEmpty();
+            seen.addAll(JsonMembers.of(document).keySet());
+        }
+        assertThat(seen).as("members of %s that this test gets printed", name).containsAll(members);
+
+        String manual = Files.readString(Path.of("../docs/json.md"));
+        assertThat(manual).contains("## " + name + ", version 1");
+        String section = manual.substring(manual.indexOf("## " + name + ",")).split("\n## ")[0];
+        members.removeAll(Set.of(".schema", ".version"));
+        for (String member : members) {
+            assertThat(section).as("docs/json.md").containsPattern("[`.]" + member.replaceAll(".*\\.", "") + "[`.\\[]");
+        }
+    }
+
+    private void askADaemon(Path directory) throws Exception {
+        Path recording = directory.resolve("a.rec");
+        try (RecordedDaemon daemon = RecordedDaemon.start(directory.resolve("n"), "127.0.0.45", "1M")) {
+            String socket = daemon.controlSocket().toString();
+            run("status", "--json", "--timeout", "30", "--socket", socket);
+            run("links", "--json", "--timeout", "30", "--socket", socket);
+            run("quorumtool", "-s", "--json", "--socket", socket);
+            run("cfgtool", "-s", "--json", "--socket", socket);
+            run("cmapctl", "--json", "--socket", socket);
+            assertThat(Main.execute("record", "--socket", socket, recording.toString()))
+                    .isZero();
+        }
+        run("replay", "--json", "--step", recording.toString());
+        Files.write(recording, RecordingFile.withAnotherSum(Files.readAllBytes(recording)));
+        run("replay", "--json", recording.toString());
+    }
+
+    private void askAFileSystem(Path directory) throws Exception {
+        String socket = ServedTree.socket(directory).toString();
+        try (ServedTree _ = ServedTree.in(directory)) {
+            assertThat(Main.execute("fs", "mkdir", "--socket", socket, "a")).isZero();
+            run("fs", "ls", "--json", "--socket", socket);
+            run("fs", "log", "--json", "--socket", socket, "a");
+            run("fs", "verify", "--json", "--socket", socket);
+        }
+        run(
+                "fs",
+                "verify",
+                "--json",
+                "--database",
+                ServedTree.database(directory).toString());
+    }
+
+    /** A quorum device, every flag at once, the highest node id, a binary value. */
+    private void addWhatNeedsMoreThanADaemon() throws IOException {
+        var member =
+                new QuorumStatus.Member(-1, 1, null, List.of("::1"), EnumSet.allOf(QuorumStatus.QdeviceFlag.class));
+        var votes = new VoteSummary(
+                3, 3, 2, 2, EnumSet.allOf(QuorumFlag.class), new VoteSummary.Device("Qdevice", 1, true));
+        add(JsonDocument.quorum(
+                new QuorumStatus("corosync_votequorum", -1, new RingId(-1, 4), true, List.of(member), votes)));
+        add(JsonDocument.quorum(new QuorumStatus(null, 1, RingId.NONE, false, List.of(), null)));
+        add(JsonDocument.cmapEntry("a.b", CmapValue.ofBytes(CmapType.BINARY, new byte[1])));
+    }
+
+    private void run(String... command) throws IOException {
+        console.clear();
+        int status = Main.execute(command);
+        assertThat(console.out())
+                .as("%s ended with %d: %s", List.of(command), status, console.err())
+                .isNotEmpty();
+        for (String line : console.out().lines().toList()) {
+            add(line);
+        }
+    }
+
+    private void add(String line) throws IOException {
+        JsonNode document = JSON.readTree(line);
+        printed.computeIfAbsent(document.get("schema").asText(), _ -> new ArrayList<>())
+                .add(document);
+    }
+}
