@@ -649,6 +649,27 @@ public final class Node {
     /** What an input made this node say to itself is part of the input. */
     private void finishInput() {
         ownMessages.handle();
+        check();
+    }
+
+    /**
+     * Looks at the invariants that are cheap, as each input does at its end.
+     *
+     * @throws org.quorate.base.BrokenInvariant if one does not hold
+     */
+    public void check() {
+        totem.check();
+        services.check();
+    }
+
+    /**
+     * Looks at the invariants that take long or count on honest peers; between inputs, and changes nothing.
+     *
+     * @throws org.quorate.base.BrokenInvariant if one does not hold
+     */
+    public void audit() {
+        totem.audit();
+        services.audit();
     }
 
     /** How many inputs in a row could not end, because this node had ever more to say to itself; 0 in a sound node. */

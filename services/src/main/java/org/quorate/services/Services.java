@@ -105,6 +105,22 @@ public final class Services implements TotemListener {
                 new VotequorumService(localNodeId, cmap, timers, log, channel, host, allowUnsafeQuorum, quorumService);
     }
 
+    /**
+     * Looks at the invariants that are cheap; for the end of each input.
+     *
+     * @throws org.quorate.base.BrokenInvariant if one does not hold
+     */
+    public void check() {
+        votequorumService.check();
+        cpgService.check();
+    }
+
+    /** As {@link #check}, for the other invariants. */
+    public void audit() {
+        votequorumService.audit();
+        cpgService.audit();
+    }
+
     // --- start (§1.7)
     // ---------------------------------------------------------------------------------------------------
 

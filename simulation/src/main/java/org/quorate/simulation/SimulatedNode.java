@@ -42,6 +42,7 @@ public final class SimulatedNode implements NodeOutputs {
     static final int STORE_FAILED_STATUS = 21;
 
     private final SimulatedCluster cluster;
+    private final InnerState innerState = new InnerState();
     private final int position;
     private final int nodeId;
     private final SimulatedHost host;
@@ -372,6 +373,7 @@ public final class SimulatedNode implements NodeOutputs {
             return;
         }
         TimeProgress.check(this, running.unfinishedInputs());
+        innerState.afterInput(this);
         long deadline = running.nextDeadlineNanos();
         if (deadline == Long.MAX_VALUE || (isWakeScheduled && wakeNanos <= deadline)) {
             return;

@@ -1,5 +1,7 @@
 package org.quorate.totem;
 
+import static org.quorate.base.BrokenInvariant.require;
+
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 import org.quorate.totem.queue.MessageBuffer;
@@ -140,6 +142,27 @@ final class Ordering {
             seq--;
         }
         return seq;
+    }
+
+    /** After each input. */
+    void check() {
+        if (ring.state == TotemState.OPERATIONAL) {
+            int kept = ring.highDelivered + 1 - regular.head();
+            require(kept >= 0 && kept <= SortQueue.WINDOW, "no message is freed before it is delivered", this);
+        }
+    }
+
+    void audit() {
+        SortQueue queue = current();
+        for (int seq = ring.aru; queue.isInRange(seq) && seq != ring.seqOrigin; seq--) {
+            require(queue.contains(seq), "every message up to the aru is there until it is freed", this);
+        }
+        require(!queue.contains(ring.aru + 1), "the aru is as high as it can be", this);
+    }
+
+    @Override
+    public String toString() {
+        return "the sort queue at " + Integer.toHexString(current().head()) + ", " + ring;
     }
 
     static int originator(MessageBuffer message) {

@@ -287,6 +287,7 @@ final class Recovery {
 
     /** The new configuration, in the order of extended virtual synchrony (spec 20 §5.6). */
     void enterOperational() {
+        ring.checkMembership();
         ring.originatedOrfToken = false;
         ring.consensus.clear();
         ring.oldRingStateSaved = false;

@@ -283,6 +283,26 @@ public final class Totem implements OrderedSender {
         return stats;
     }
 
+    /**
+     * Looks at the invariants that are cheap; for the end of each input.
+     *
+     * @throws org.quorate.base.BrokenInvariant if one does not hold
+     */
+    public void check() {
+        if (isRunning()) {
+            ring.check();
+            ordering.check();
+        }
+    }
+
+    /** As {@link #check}, for the other invariants. */
+    public void audit() {
+        if (isRunning()) {
+            ring.audit();
+            ordering.audit();
+        }
+    }
+
     RingState ring() {
         return ring;
     }

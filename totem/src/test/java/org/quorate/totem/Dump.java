@@ -71,7 +71,7 @@ final class Dump {
         }
         int count = PackedLayout.count(b, payload, order);
         StringJoiner lengths = new StringJoiner(", ", "[", "]");
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < count && payload + PackedLayout.FIXED_BYTES + 2 * i + 2 <= offset + length; i++) {
             lengths.add(Integer.toString(PackedLayout.partLength(b, payload, i, order)));
         }
         return line + " pg frag=" + PackedLayout.fragmented(b, payload) + " cont="

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.wire.Endian;
@@ -15,9 +18,14 @@ import org.quorate.totem.wire.Header;
 class HostileInputTest {
     private static final int MUTANTS = 24_000;
 
-    @Test
-    void neitherNoiseNorMutatedMessagesThrow() {
-        long seed = 20_240_601;
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("quorate.seeds", 3)).map(i -> 20_240_601 + i);
+    }
+
+    /** Nor do they break an invariant that a real node checks, which would let one packet stop it. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void neitherNoiseNorMutatedMessagesThrow(long seed) {
         RandomSource random = RandomSource.seeded(seed);
         List<byte[]> captured = CapturedMessages.all();
         VirtualCluster cluster = new VirtualCluster(seed);

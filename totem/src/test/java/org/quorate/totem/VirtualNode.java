@@ -189,6 +189,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
                 throw new AssertionError("node " + id + " talks to itself without end, seed " + cluster.seed);
             }
         }
+        totem.check();
     }
 
     // ---------------------------------------------------------- what it sees

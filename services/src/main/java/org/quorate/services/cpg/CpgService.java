@@ -1,5 +1,7 @@
 package org.quorate.services.cpg;
 
+import static org.quorate.base.BrokenInvariant.require;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -593,6 +595,37 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
             }
         }
         return false;
+    }
+
+    // --- invariants
+
+    /** Those that are cheap. */
+    public void check() {
+        require(synchronizing || ended.isEmpty(), "ends are remembered only during a synchronisation", ended);
+    }
+
+    /** The others. */
+    public void audit() {
+        processes.audit();
+        if (!synchronizing && Arrays.equals(members, oldMembers)) {
+            for (CpgProcess process : processes.all()) {
+                require(
+                        NodeLists.contains(members, process.nodeId()),
+                        "members of groups are on nodes of the ring",
+                        process);
+            }
+        }
+        for (CpgConnection connection : connections) {
+            GroupName group = connection.group;
+            require(
+                    (group == null) == (connection.state == CpgConnection.State.UNJOINED),
+                    "a client has a group from its join on",
+                    connection);
+            if (group != null && connection.state == CpgConnection.State.JOIN_COMPLETED) {
+                CpgProcess process = new CpgProcess(localNodeId, connection.pid, group);
+                require(processes.contains(process), "a client that has joined is in its group", process);
+            }
+        }
     }
 
     // --- small things

@@ -1,6 +1,9 @@
 package org.quorate.services.cpg;
 
+import static org.quorate.base.BrokenInvariant.require;
+
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.base.wire.Endian;
@@ -92,5 +95,15 @@ final class ProcessTable {
             }
         }
         return low;
+    }
+
+    void audit() {
+        for (int i = 1; i < processes.size(); i++) {
+            require(
+                    CpgProcess.compare(processes.get(i - 1), processes.get(i)) <= 0,
+                    "processes are in order",
+                    processes);
+        }
+        require(new HashSet<>(processes).size() == processes.size(), "no process is in a group twice", processes);
     }
 }

@@ -1,10 +1,16 @@
 package org.quorate.services.votequorum;
 
+import static org.quorate.base.BrokenInvariant.require;
+
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.quorate.base.log.Level;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.services.framework.NodeLists;
 
 /** Counts the votes of the members and decides from them whether this partition is quorate (spec 30 §4.5). */
 final class Tally {
@@ -109,6 +115,10 @@ final class Tally {
         if (countedNodes != 0) {
             electorate.expectOfMembers(countedNodes);
         }
+        require(
+                settings.twoNode || 2L * quorum > count.totalVotes(),
+                "two halves of the votes present cannot both be a quorum",
+                this);
         decide(count.totalVotes());
         countListeners.forEach(Runnable::run);
     }
@@ -163,6 +173,7 @@ final class Tally {
         if (settings.waitForAll) {
             setWaitingForAll(!quorate);
         }
+        checkDecision(totalVotes);
         // 7
         if (changed) {
             onQuorumChanged.run();
@@ -176,5 +187,48 @@ final class Tally {
             }
         }
         return false;
+    }
+
+    // ---- invariants
+
+    /** Before anybody hears of it. */
+    private void checkDecision(int totalVotes) {
+        boolean isByCountAlone = !settings.tieBreaker.isOn() && !electorate.us.has(NodeFlag.QDEVICE_MASTER_WINS);
+        require(!quorate || !isByCountAlone || totalVotes >= quorum, "quorum needs its votes", this);
+        require(
+                totalVotes <= (long) electorate.memberVotes() + electorate.deviceVotes,
+                "only members and the device give votes",
+                this);
+    }
+
+    /** After each input. */
+    void check() {
+        Voter us = electorate.us;
+        require(
+                quorate == us.has(NodeFlag.QUORATE) && waitingForAll == us.has(NodeFlag.WAIT_FOR_ALL_STATUS),
+                "other nodes are told what was decided",
+                this);
+    }
+
+    void audit() {
+        require(!(quorate && settings.waitForAll && waitingForAll), "who waits for all is not quorate", this);
+        Set<Integer> seen = new HashSet<>();
+        for (Voter voter : electorate.voters()) {
+            require(seen.add(voter.nodeId), "no node votes twice", this);
+            boolean isInRing = voter.nodeId == electorate.us.nodeId || NodeLists.contains(members, voter.nodeId);
+            require(isInRing || !voter.isMember(), "no vote counts from outside of the ring", this);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "quorate %b, quorum %d, waiting for all %b, ring %s, device votes %d, voters %s"
+                .formatted(
+                        quorate,
+                        quorum,
+                        waitingForAll,
+                        Arrays.toString(members),
+                        electorate.deviceVotes,
+                        electorate.voters());
     }
 }

@@ -222,6 +222,16 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
+    /** The invariants of the votes that are cheap. */
+    public void check() {
+        tally.check();
+    }
+
+    /** The others. */
+    public void audit() {
+        tally.audit();
+    }
+
     // --- messages (§4.6, §4.7)
     // ------------------------------------------------------------------------------------------
 

@@ -23,4 +23,10 @@ final class Voter {
     void set(int flag, boolean on) {
         flags = on ? flags | flag : flags & ~flag;
     }
+
+    @Override
+    public String toString() {
+        return "%s: %s, %d of %d votes, flags %x"
+                .formatted(Integer.toUnsignedString(nodeId), state, votes, expectedVotes, flags);
+    }
 }

@@ -1,0 +1,50 @@
+package org.quorate.totem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.base.BrokenInvariant;
+
+/** State is damaged by hand here; the simulation's mutations damage it by bugs. */
+class InvariantsTest {
+    private final VirtualCluster cluster = new VirtualCluster(1);
+
+    private Totem inRingOfThree() {
+        cluster.startAll(3);
+        cluster.runFor(1000);
+        Totem totem = cluster.node(1).totem();
+        totem.check();
+        totem.audit();
+        return totem;
+    }
+
+    @Test
+    void theRuleTheValuesAndThePlaceAreTold() {
+        Totem totem = inRingOfThree();
+        totem.ring().highDelivered--;
+        assertThatThrownBy(totem::check)
+                .isInstanceOf(BrokenInvariant.class)
+                .hasMessageContainingAll(
+                        "no message is freed before it is delivered",
+                        "members [1,2,3]",
+                        "released 0, delivered ffffffff")
+                .satisfies(broken ->
+                        assertThat(broken.getStackTrace()[0].getFileName()).isEqualTo("Ordering.java"));
+    }
+
+    @Test
+    void aFailedMemberInAnInstalledRingIsFound() {
+        Totem totem = inRingOfThree();
+        totem.ring().failed.add(2);
+        assertThatThrownBy(totem::check).hasMessageContainingAll("knows only its members", "failed [2]");
+    }
+
+    @Test
+    void aGapBelowTheAruIsLeftToTheAudit() {
+        Totem totem = inRingOfThree();
+        totem.ring().aru = ++totem.ring().highSeqReceived;
+        totem.check();
+        assertThatThrownBy(totem::audit).hasMessageContaining("every message up to the aru is there");
+    }
+}
