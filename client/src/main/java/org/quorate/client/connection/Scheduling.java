@@ -17,9 +17,7 @@ public interface Scheduling {
     long nanoTime();
 
     /** µs since 1970 on a clock that other machines have, too, more or less. It may jump. */
-    default long epochMicros() {
-        return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-    }
+    long epochMicros();
 
     /** Waits for so many ns; returns earlier if the calling task is {@linkplain Task#wake woken}. */
     void pause(long nanos);
