@@ -199,6 +199,9 @@ final class RunningNode implements AutoCloseable {
 
     /** Runs to the node's end and returns the exit status. */
     int run() throws PosixException {
+        systemd.feedWatchdog(
+                requests::submit,
+                e -> log.log(Subsystem.MAIN, Level.WARNING, "systemd's watchdog was not fed: %s", e.errnoText()));
         try {
             loop.run();
         } catch (PosixException | RuntimeException e) {

@@ -109,6 +109,8 @@ public final class Pmxcfs {
                 StartedFileSystem started = StartedFileSystem.start(options, log)) {
             if (!options.foreground()) {
                 goToBackground(out);
+            } else {
+                started.notifySystemd();
             }
             return awaitEnd(started, signals);
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
@@ -278,6 +279,11 @@ final class RunningFileSystem implements AutoCloseable {
         UNMOUNTED,
         /** By a bug of ours. */
         BROKEN
+    }
+
+    /** The thread that owns the tree. */
+    Executor owner() {
+        return thread::execute;
     }
 
     /** How it is now; says what is not as it should be. */

@@ -4,7 +4,9 @@ import java.util.OptionalInt;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.pmxcfs.files.Owner;
+import org.quorate.posix.PosixException;
 import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.Accounts;
 import org.quorate.posix.process.Session;
 
@@ -86,5 +88,18 @@ final class StartedFileSystem implements AutoCloseable {
             files.removePid();
             lock.close();
         }
+    }
+
+    /** Tells systemd, if that has started this process, that the file system is mounted, and from then on that it lives. */
+    void notifySystemd() throws StartFailure {
+        SystemdNotify systemd = SystemdNotify.fromEnvironment();
+        try {
+            systemd.ready();
+        } catch (PosixException e) {
+            throw new StartFailure("systemd cannot be told of the start: " + e.getMessage(), e);
+        }
+        systemd.feedWatchdog(
+                running.owner(),
+                e -> log.log(Domain.MAIN, Level.WARNING, "systemd's watchdog was not fed: " + e.errnoText()));
     }
 }

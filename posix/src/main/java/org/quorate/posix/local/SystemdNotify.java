@@ -1,6 +1,10 @@
 package org.quorate.posix.local;
 
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.PosixException;
 
@@ -35,6 +39,31 @@ public final class SystemdNotify {
 
     public void ready() throws PosixException {
         send("READY=1");
+    }
+
+    /**
+     * Feeds the unit's watchdog, if it has one, until the process ends.
+     *
+     * @param watched the thread whose silence is to end the service; may drop a task
+     * @param onFailure is told what could not be sent
+     */
+    public void feedWatchdog(Executor watched, Consumer<PosixException> onFailure) {
+        String micros = System.getenv("WATCHDOG_USEC");
+        if (socket == null || micros == null || !micros.matches("[1-9][0-9]{3,14}")) {
+            return;
+        }
+        Thread.ofPlatform().name("watchdog").daemon().start(() -> {
+            while (true) {
+                LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(Long.parseLong(micros)) / 4);
+                watched.execute(() -> {
+                    try {
+                        send("WATCHDOG=1");
+                    } catch (PosixException e) {
+                        onFailure.accept(e);
+                    }
+                });
+            }
+        });
     }
 
     public void stopping() throws PosixException {
