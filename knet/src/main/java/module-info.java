@@ -12,5 +12,6 @@ module org.quorate.knet {
     exports org.quorate.knet.compress;
     exports org.quorate.knet.crypto;
     exports org.quorate.knet.packet to
-            org.quorate.engine;
+            org.quorate.engine,
+            org.quorate.management;
 }

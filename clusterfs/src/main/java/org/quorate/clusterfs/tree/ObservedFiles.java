@@ -7,7 +7,7 @@ import java.util.Map;
 /** Counts the changes of files that clients keep parsed copies of; {@code .version} shows the counts (spec 60 §5.3). */
 public final class ObservedFiles {
     /** In the order in which they are shown. */
-    private static final List<String> NAMES = List.of(
+    public static final List<String> NAMES = List.of(
             "corosync.conf",
             "corosync.conf.new",
             "storage.cfg",

@@ -22,7 +22,7 @@ public final class MessageHeader {
 
     private MessageHeader() {}
 
-    static byte[] request(int id, int size) {
+    public static byte[] request(int id, int size) {
         byte[] message = new byte[size];
         put(message, id, size);
         return message;

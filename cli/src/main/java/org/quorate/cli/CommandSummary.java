@@ -1,0 +1,93 @@
+package org.quorate.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.quorate.cli.pvecm.PvecmHelp;
+import org.quorate.cli.pvecm.Verb;
+import picocli.CommandLine;
+
+/**
+ * What man pages and completions are made of.
+ *
+ * @param words by which it is called, the program first
+ * @param next its options and sub-commands
+ */
+record CommandSummary(String words, String help, List<String> next) {
+    private static final Set<String> OF_THE_SOURCE_TREE = Set.of("build", "train", "package");
+    private static final Pattern OPTION = Pattern.compile("(?<=[\\s\\[,|])--?[a-zA-Z][\\w-]*");
+
+    /** A command of {@code quorate} with all below it. */
+    static List<CommandSummary> of(CommandLine command) {
+        List<String> next = new ArrayList<>(command.getSubcommands().keySet());
+        command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .forEach(option -> next.addAll(List.of(option.names())));
+        if (command.getParent() == null) {
+            Main.TOOLS.stream()
+                    .filter(tool -> !OF_THE_SOURCE_TREE.contains(tool))
+                    .forEach(next::add);
+        }
+        List<CommandSummary> all = new ArrayList<>();
+        all.add(new CommandSummary(
+                command.getCommandSpec().qualifiedName(),
+                command.setUsageHelpAutoWidth(false).getUsageMessage(CommandLine.Help.Ansi.OFF),
+                next));
+        command.getSubcommands().values().stream().distinct().forEach(below -> all.addAll(of(below)));
+        return all;
+    }
+
+    /** A compatible tool, which has no definition but its help. */
+    static List<CommandSummary> ofTool(String program, String tool) {
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        try {
+            System.setOut(new PrintStream(printed, true, UTF_8));
+            System.setErr(System.out);
+            int _ = Main.helpOfTool(tool);
+        } finally {
+            System.setOut(out);
+            System.setErr(err);
+        }
+        String help = printed.toString(UTF_8);
+        return List.of(new CommandSummary(
+                program,
+                help,
+                OPTION.matcher(help)
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .toList()));
+    }
+
+    static List<CommandSummary> ofPvecm() {
+        Map<String, Set<String>> next = new LinkedHashMap<>();
+        for (Verb verb : Verb.values()) {
+            String words = "pvecm";
+            for (String word : verb.words().split(" ")) {
+                next.computeIfAbsent(words, _ -> new TreeSet<>()).add(word);
+                words += ' ' + word;
+            }
+            next.put(
+                    words,
+                    verb.options().stream().map(name -> "--" + name).collect(Collectors.toCollection(TreeSet::new)));
+        }
+        return next.entrySet().stream()
+                .map(each -> new CommandSummary(
+                        each.getKey(),
+                        each.getKey().equals("pvecm") ? PvecmHelp.all() : "",
+                        List.copyOf(each.getValue())))
+                .toList();
+    }
+}

@@ -1,0 +1,14 @@
+package org.quorate.cli;
+
+import java.util.List;
+import org.quorate.cli.pvecm.Pvecm;
+
+/** The process {@code pvecm}. It is here to lend that command {@code quorumtool}. */
+public final class PvecmMain {
+    private PvecmMain() {}
+
+    public static void main(String[] arguments) {
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        System.exit(new Pvecm(Main::execute).run(List.of(arguments)));
+    }
+}

@@ -1,0 +1,92 @@
+package org.quorate.cli.pvecm;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.base.Spelling;
+
+/** {@code pvecm help} is the original's text to the letter; {@code --help} has Quorate's commands and options, too. */
+public final class PvecmHelp {
+    private static final String USAGE = "USAGE: pvecm <COMMAND> [ARGS] [OPTIONS]\n";
+
+    private static final List<List<Verb>> ORIGINAL = List.of(
+            List.of(Verb.QDEVICE_REMOVE, Verb.QDEVICE_SETUP),
+            List.of(Verb.ADDNODE, Verb.APIVER, Verb.CREATE, Verb.DELNODE),
+            List.of(Verb.ADD, Verb.EXPECTED, Verb.KEYGEN, Verb.MTUNNEL, Verb.NODES, Verb.STATUS, Verb.UPDATECERTS),
+            List.of(Verb.HELP));
+
+    private PvecmHelp() {}
+
+    static String original() {
+        return resource("original.txt");
+    }
+
+    public static String all() {
+        return Stream.of(Verb.values())
+                        .sorted(Comparator.comparing(Verb::words))
+                        .map(PvecmHelp::of)
+                        .collect(Collectors.joining())
+                + "With --classic, or PVECM_CLASSIC=1, a command does and prints what the original's does.\n";
+    }
+
+    static String of(Verb verb) {
+        String original = part(original(), verb);
+        String own = part(resource("quorate.txt"), verb);
+        return original.isEmpty() ? own : original + own.replaceFirst(".*\n\n", "");
+    }
+
+    static String synopsis(Verb verb) {
+        return of(verb).lines().findFirst().orElseThrow().substring("USAGE: ".length());
+    }
+
+    /** Why a line has no command, and which there are. */
+    static String complaint(List<String> line) {
+        if (line.isEmpty()) {
+            return "ERROR: no command specified\n" + overview(ORIGINAL);
+        }
+        List<Verb> begun = Stream.of(Verb.values())
+                .filter(verb -> verb.words().startsWith(line.getFirst() + ' '))
+                .toList();
+        if (!begun.isEmpty()) {
+            return "ERROR: incomplete command 'pvecm " + line.getFirst() + "'\n" + overview(List.of(begun));
+        }
+        return "ERROR: unknown command 'pvecm " + line.getFirst() + "'"
+                + Spelling.hint(
+                        line.getFirst(),
+                        Stream.of(Verb.values())
+                                .map(verb -> verb.words().split(" ")[0])
+                                .toList())
+                + '\n' + overview(ORIGINAL);
+    }
+
+    private static String overview(List<List<Verb>> groups) {
+        return USAGE
+                + groups.stream()
+                        .map(group -> group.stream()
+                                .map(verb -> "\n       " + synopsis(verb))
+                                .collect(Collectors.joining()))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    private static String part(String text, Verb verb) {
+        return Stream.of(text.split("(?m)^(?=USAGE: )"))
+                .filter(part -> part.matches("(?s)USAGE: pvecm " + verb.words() + "\\s.*"))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String resource(String name) {
+        try (InputStream text = Objects.requireNonNull(PvecmHelp.class.getResourceAsStream(name), name)) {
+            return new String(text.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package org.quorate.cli.pvecm;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.host.Programs;
+
+/** The operator who has typed the command. Without a terminal, answers are lines of the standard input. */
+final class Terminal implements Operator {
+    private final boolean wantsClassic;
+    private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+
+    Terminal(boolean wantsClassic) {
+        this.wantsClassic = wantsClassic;
+    }
+
+    @Override
+    public boolean wantsClassic() {
+        return wantsClassic;
+    }
+
+    @Override
+    public void begin(String words) {
+        System.out.print(plain(words));
+        System.out.flush();
+    }
+
+    @Override
+    public void tell(String line) {
+        System.out.println(plain(line));
+    }
+
+    @Override
+    public void warn(String line) {
+        System.err.println(plain(line));
+    }
+
+    /** Some of it comes from other machines. */
+    private static String plain(String text) {
+        return text.replaceAll("[\\p{Cc}&&[^\n\t]]", "?");
+    }
+
+    @Override
+    public boolean confirms(String question) throws IOException {
+        return "yes".equalsIgnoreCase(String.valueOf(ask(question)).strip());
+    }
+
+    @Override
+    public String password(String question) throws IOException {
+        boolean isHidden = stty("-echo");
+        try {
+            String answer = ask(question);
+            if (isHidden) {
+                tell("");
+            }
+            return answer == null ? Operator.super.password(question) : answer;
+        } finally {
+            if (isHidden) {
+                stty("echo");
+            }
+        }
+    }
+
+    private @Nullable String ask(String question) throws IOException {
+        begin(question);
+        // a read of the standard input does not notice Ctrl-C
+        FutureTask<@Nullable String> line = new FutureTask<>(this::nextLine);
+        Thread.ofPlatform().daemon().start(line);
+        try {
+            String answer = line.get();
+            if (!stty("-g")) {
+                tell("");
+            }
+            return answer;
+        } catch (InterruptedException e) {
+            throw new Refusal("\ninterrupted");
+        } catch (ExecutionException e) {
+            throw new IOException("cannot read the answer: " + e.getCause(), e);
+        }
+    }
+
+    @Nullable
+    String nextLine() throws IOException {
+        return input.readLine();
+    }
+
+    /** Whether the standard input is a terminal. Java's console would show the password when only the output goes to a pipe. */
+    private static boolean stty(String setting) throws IOException {
+        return Programs.await(Programs.builder(List.of("stty", setting))
+                        .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start())
+                == 0;
+    }
+}

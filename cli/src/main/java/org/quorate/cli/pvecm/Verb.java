@@ -1,0 +1,157 @@
+package org.quorate.cli.pvecm;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.config.LinkParameters;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.change.Creation;
+import org.quorate.management.conf.NodeAddition;
+
+/** The commands of {@code pvecm} with what they take (spec 70 §1.2), and how their words are read (spec 70 §1.1). */
+public enum Verb {
+    ADD("add", joining(Signature.ofNode(0))),
+    ADDNODE("addnode", NodeAddition.PARAMETERS),
+    APIVER("apiver", Signature.NONE),
+    CREATE("create", Creation.PARAMETERS),
+    DELNODE("delnode", Signature.NONE.required("node", ValueFormat.NODE)),
+    EXPECTED(
+            "expected",
+            Signature.NONE.required("expected", ValueFormat.atLeast(1)).flag("others-are-off")),
+    HELP("help", Signature.NONE.flag("verbose")),
+    KEYGEN("keygen", Signature.NONE.required("filename", ValueFormat.TEXT)),
+    MTUNNEL(
+            "mtunnel",
+            Signature.NONE
+                    .flag("get_migration_ip")
+                    .flag("run-command")
+                    .optional("migration_network", ValueFormat.CIDR)),
+    NODES("nodes", Signature.NONE.flag("json")),
+    QDEVICE_REMOVE("qdevice remove", Signature.NONE),
+    QDEVICE_SETUP(
+            "qdevice setup",
+            Signature.NONE.required("address", ValueFormat.IP).flag("force").optional("network", ValueFormat.CIDR)),
+    STATUS("status", Signature.NONE.flag("json")),
+    UPDATECERTS("updatecerts", Signature.NONE.flag("force").flag("silent").flag("unmerge-known-hosts")),
+
+    ADDRESS_ADD("address add", link()),
+    ADDRESS_CHANGE("address change", link()),
+    ADDRESS_REMOVE("address remove", link()),
+    API("api", Signature.NONE.required("method", ValueFormat.TEXT).required("path", ValueFormat.TEXT)),
+    CATCHUP("catchup", Signature.NONE),
+    INVITE("invite", Signature.NONE.optional("minutes", ValueFormat.integer(1, 7 * 24 * 60))),
+    LEAVE("leave", Signature.NONE.flag("yes")),
+    RENAME("rename", Signature.NONE.required("name", ValueFormat.NODE)),
+    REPLACE("replace", joining(Signature.NONE));
+
+    /** @param rest the words behind the required ones */
+    record Call(Given given, List<String> rest) {}
+
+    private final String words;
+    private final Signature signature;
+
+    Verb(String words, Signature signature) {
+        this.words = words;
+        this.signature = signature.flag("classic");
+    }
+
+    private static Signature joining(Signature node) {
+        return node.required("hostname", ValueFormat.ADDRESS)
+                .optional("fingerprint", ValueFormat.FINGERPRINT)
+                .optional("invite", ValueFormat.TEXT)
+                .flag("force")
+                .flag("use_ssh");
+    }
+
+    private static Signature link() {
+        return Signature.NONE.required("link", ValueFormat.integer(0, LinkParameters.MAX_LINKS - 1));
+    }
+
+    public String words() {
+        return words;
+    }
+
+    /** Their names. */
+    public List<String> options() {
+        return signature.formats().keySet().stream()
+                .filter(name -> !signature.required().contains(name))
+                .toList();
+    }
+
+    /** The one that a command line begins with. */
+    static Optional<Verb> of(List<String> line) {
+        return Stream.of(values())
+                .filter(verb -> Collections.indexOfSubList(line, List.of(verb.words.split(" "))) == 0)
+                .findFirst();
+    }
+
+    /** @param line with the command's own words */
+    Call read(List<String> line, Operator operator) throws Refusal {
+        Deque<String> open = new ArrayDeque<>(line.subList(words.split(" ").length, line.size()));
+        Map<String, String> values = new HashMap<>();
+        List<String> plain = new ArrayList<>();
+        while (!open.isEmpty()) {
+            String word = open.remove();
+            if (word.equals("--")) {
+                plain.addAll(open);
+                open.clear();
+            } else if (word.matches("(?s)--?[a-zA-Z].*")) {
+                readOption(word.replaceFirst("--?", "").split("=", 2), open, values, operator);
+            } else {
+                plain.add(word);
+            }
+        }
+        // an invitation has the host in it
+        List<String> required = plain.isEmpty() && values.containsKey("invite") && !values.containsKey("use_ssh")
+                ? List.of()
+                : signature.required();
+        boolean needsRest = this == ADDRESS_ADD || this == ADDRESS_CHANGE;
+        if (plain.size() < required.size() + (needsRest ? 1 : 0)) {
+            throw new Refusal(Refusal.Kind.PARAMETER, "not enough arguments");
+        }
+        required.forEach(name -> values.put(name, plain.removeFirst()));
+        if (!plain.isEmpty() && !needsRest && this != HELP && this != MTUNNEL) {
+            throw new Refusal(Refusal.Kind.PARAMETER, "too many arguments");
+        }
+        return new Call(new Signature(signature.formats(), required).check(values), plain);
+    }
+
+    private void readOption(String[] parts, Deque<String> open, Map<String, String> values, Operator operator)
+            throws Refusal {
+        // the beginning of a name will do, as in the guides' 'updatecerts -f'
+        List<String> meant = options().contains(parts[0])
+                ? List.of(parts[0])
+                : options().stream().filter(name -> name.startsWith(parts[0])).toList();
+        if (meant.size() != 1) {
+            operator.warn(
+                    meant.isEmpty()
+                            ? "Unknown option: " + parts[0]
+                            : "Option " + parts[0] + " is ambiguous (" + String.join(", ", meant) + ')');
+            throw new Refusal(Refusal.Kind.PARAMETER, "unable to parse option");
+        }
+        String name = meant.getFirst();
+        if (parts.length == 2) {
+            values.put(name, parts[1]);
+        } else if (ValueFormat.FLAG.equals(signature.formats().get(name))) {
+            // the 1 of 'expected --others-are-off 1' is the number
+            boolean hasValue =
+                    this != EXPECTED && !open.isEmpty() && ValueFormat.FLAG.objection(name, open.element()) == null;
+            values.put(name, hasValue ? open.remove() : "1");
+        } else if (open.isEmpty()) {
+            operator.warn("Option " + name + " requires an argument");
+            throw new Refusal(Refusal.Kind.PARAMETER, "unable to parse option");
+        } else {
+            values.put(name, open.remove());
+        }
+    }
+}

@@ -1,0 +1,20 @@
+/** A cluster's life: create, join, remove, certificates, addresses. */
+module org.quorate.management {
+    requires org.quorate.posix;
+    requires org.quorate.knet;
+    requires org.quorate.clusterfs;
+    requires org.quorate.ipc;
+    requires org.quorate.client;
+    requires org.quorate.runtime;
+    requires com.fasterxml.jackson.databind;
+    requires static transitive org.jspecify;
+
+    exports org.quorate.management;
+    exports org.quorate.management.api;
+    exports org.quorate.management.change;
+    exports org.quorate.management.conf;
+    exports org.quorate.management.host;
+    exports org.quorate.management.join;
+    exports org.quorate.management.keys;
+    exports org.quorate.management.peer;
+}

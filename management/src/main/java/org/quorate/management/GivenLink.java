@@ -1,0 +1,41 @@
+package org.quorate.management;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of {@code --linkN}: {@code [address=]HOST[,priority=N]}.
+ *
+ * @param priority 0 if none is given
+ */
+public record GivenLink(String address, int priority) {
+    static GivenLink of(String checked) {
+        Map<String, String> parts = parts(checked);
+        return new GivenLink(parts.getOrDefault("address", ""), Integer.parseInt(parts.getOrDefault("priority", "0")));
+    }
+
+    static @Nullable String objection(String name, String text) {
+        Signature signature = Signature.NONE
+                .required("address", ValueFormat.ADDRESS)
+                .optional("priority", ValueFormat.integer(0, 255));
+        StringBuilder lines = new StringBuilder();
+        signature
+                .objections(parts(text))
+                .forEach((part, objection) -> lines.append(name + '.' + part + ": " + objection + '\n'));
+        return lines.isEmpty() ? null : "invalid format - format error\n" + lines;
+    }
+
+    private static Map<String, String> parts(String text) {
+        Map<String, String> parts = new HashMap<>();
+        for (String part : text.split(",")) {
+            int equals = part.indexOf('=');
+            // a part that comes twice fits no format
+            parts.merge(
+                    equals < 0 ? "address" : part.substring(0, equals),
+                    part.substring(equals + 1),
+                    (first, second) -> first + ',' + second);
+        }
+        return parts;
+    }
+}

@@ -1,0 +1,104 @@
+package org.quorate.management;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Something cannot be done. The message says what and what to do, and is all that an operator is shown. */
+public final class Refusal extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    /** Why, as far as callers tell it apart. */
+    public enum Kind {
+        PARAMETER(400),
+        NOT_LOGGED_IN(401),
+        FORBIDDEN(403),
+        /** Another node is joining; the same request will do later. */
+        BUSY(409),
+        NO_CLUSTER(424),
+        FAILED(500),
+        /** The peer does not have the request. */
+        UNKNOWN_REQUEST(501);
+
+        private final int httpStatus;
+
+        Kind(int httpStatus) {
+            this.httpStatus = httpStatus;
+        }
+
+        public int httpStatus() {
+            return httpStatus;
+        }
+
+        public static Kind of(int httpStatus) {
+            return Stream.of(values())
+                    .filter(kind -> kind.httpStatus == httpStatus)
+                    .findFirst()
+                    .orElse(FAILED);
+        }
+    }
+
+    private final Kind kind;
+    private final SortedMap<String, String> errors;
+
+    /** @param errors details by parameter, or by "error0", "warning0" and so on (spec 70 §5) */
+    public Refusal(Kind kind, String message, Map<String, String> errors) {
+        super(message);
+        this.kind = kind;
+        this.errors = new TreeMap<>(errors);
+    }
+
+    public Refusal(Kind kind, String message) {
+        this(kind, message, Map.of());
+    }
+
+    public Refusal(String message) {
+        this(Kind.FAILED, message);
+    }
+
+    /** Any failure in an operator's words. */
+    public static Refusal of(Exception failure) {
+        return switch (failure) {
+            case Refusal refusal -> refusal;
+            case NoSuchFileException missing -> new Refusal(missing.getFile() + ": No such file or directory");
+            case AccessDeniedException denied ->
+                new Refusal(denied.getFile() + ": Permission denied"
+                        + (String.valueOf(denied.getFile()).startsWith("/etc/pve/") ? " - no quorum?" : ""));
+            case FileAlreadyExistsException there -> new Refusal(there.getFile() + ": File exists");
+            case ClosedByInterruptException _ -> new Refusal("interrupted");
+            case IOException other -> new Refusal(Objects.requireNonNullElse(other.getMessage(), other.toString()));
+            case UncheckedIOException wrapped -> of(Objects.requireNonNull(wrapped.getCause()));
+            default -> new Refusal("internal error, please report it: " + failure);
+        };
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public SortedMap<String, String> errors() {
+        return Collections.unmodifiableSortedMap(errors);
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+
+    /** The message, then a line for each detail. */
+    public String text() {
+        StringBuilder text = new StringBuilder(getMessage());
+        errors.forEach(
+                (name, detail) -> text.append('\n').append(name).append(": ").append(detail));
+        return text.toString();
+    }
+}

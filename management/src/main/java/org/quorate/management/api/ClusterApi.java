@@ -1,0 +1,203 @@
+package org.quorate.management.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.change.Creation;
+import org.quorate.management.change.EveryNode;
+import org.quorate.management.change.Removal;
+import org.quorate.management.conf.NodeAddition;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.join.CatchUp;
+import org.quorate.management.join.InboundProbe;
+import org.quorate.management.join.Joining;
+import org.quorate.management.join.Reception;
+import org.quorate.management.keys.Invitation;
+import org.quorate.management.keys.Tickets;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.Fellows;
+
+/** The requests that a node answers, by HTTPS or by ssh (spec 70 §5). Those below {@code /quorate} are Quorate's own. */
+public final class ClusterApi {
+    /** The user of a request without a ticket. */
+    public static final String NOBODY = "";
+
+    /** Who may make a request, beside root. */
+    private enum Audience {
+        ROOT,
+        INVITED,
+        /** The request carries its own proof. */
+        ANYBODY
+    }
+
+    @FunctionalInterface
+    private interface Reply {
+        @Nullable
+        Object to(Given given, String user) throws IOException;
+    }
+
+    private record Route(Pattern request, Audience audience, Signature signature, Reply reply) {}
+
+    private final List<Route> routes = new ArrayList<>();
+
+    public ClusterApi(Operator log) {
+        addViews();
+        addChanges(log);
+        addOwn(new Reception(log));
+    }
+
+    private void addViews() {
+        String version = Optional.ofNullable(ClusterApi.class.getModule().getDescriptor())
+                .flatMap(module -> module.rawVersion())
+                .orElse("unknown");
+        view(
+                "/version",
+                (_, _) -> Map.of(
+                        "version",
+                        version,
+                        "release",
+                        version.replaceFirst("^(\\d+\\.\\d+).*", "$1"),
+                        "repoid",
+                        "quorate"));
+        view("/cluster/status", (_, _) -> ClusterViews.status());
+        view(
+                "/cluster/config",
+                (_, _) -> Stream.of("nodes", "totem", "join", "qdevice", "apiversion")
+                        .map(name -> Map.of("name", name))
+                        .toList());
+        view("/cluster/config/nodes", (_, _) -> ClusterViews.nodes(EtcPve.conf()));
+        view("/cluster/config/totem", (_, _) -> ClusterViews.totem(EtcPve.conf()));
+        view("/cluster/config/qdevice", (_, _) -> ClusterViews.quorumDevice());
+        route("GET /cluster/config/apiversion", Audience.INVITED, Signature.NONE, (_, _) -> 1);
+        route(
+                "GET /cluster/config/join",
+                Audience.ROOT,
+                Signature.NONE.optional("node", ValueFormat.NODE),
+                (given, _) ->
+                        ClusterViews.joinInformation(given.has("node") ? given.text("node") : ThisMachine.name()));
+    }
+
+    private void addChanges(Operator log) {
+        Tasks tasks = new Tasks(log);
+        route("POST /cluster/config", Audience.ROOT, Creation.PARAMETERS, (given, _) -> {
+            Creation.requireNoCluster();
+            return tasks.start("clustercreate", given.text("clustername"), operator -> Creation.run(given, operator));
+        });
+        Signature join = Signature.ofNode(0)
+                .flag("force")
+                .required("hostname", ValueFormat.ADDRESS)
+                .required("password", ValueFormat.TEXT.upTo(128))
+                .required("fingerprint", ValueFormat.FINGERPRINT);
+        route(
+                "POST /cluster/config/join",
+                Audience.ROOT,
+                join,
+                (given, _) -> tasks.start("clusterjoin", "", operator -> new Joining(given, false, operator).run()));
+        route(
+                "POST /cluster/config/nodes/{node}",
+                Audience.ROOT,
+                NodeAddition.PARAMETERS,
+                (given, _) -> new Reception(log).addNode(given));
+        Signature node = Signature.NONE.required("node", ValueFormat.NODE);
+        route("DELETE /cluster/config/nodes/{node}", Audience.ROOT, node, (given, _) -> {
+            Removal.run(given.text("node"), log);
+            return null;
+        });
+        Signature task = node.required("upid", ValueFormat.TEXT)
+                .optional("start", ValueFormat.atLeast(0))
+                .optional("limit", ValueFormat.atLeast(0));
+        route(
+                "GET /nodes/{node}/tasks/{upid}/status",
+                Audience.ROOT,
+                task,
+                (given, _) -> tasks.status(given.text("upid")));
+        route(
+                "GET /nodes/{node}/tasks/{upid}/log",
+                Audience.ROOT,
+                task,
+                (given, _) -> tasks.lines(
+                        given.text("upid"), given.number("start", 0), given.number("limit", Integer.MAX_VALUE)));
+    }
+
+    private void addOwn(Reception reception) {
+        view(EveryNode.PATH, (_, _) -> EveryNode.answer());
+        route("POST " + CatchUp.PATH, Audience.ANYBODY, CatchUp.PARAMETERS, (given, _) -> CatchUp.answer(given));
+        route("POST /quorate/join/check", Audience.INVITED, Reception.PARAMETERS, (given, _) -> reception.check(given));
+        route(
+                "POST /quorate/join/probe",
+                Audience.INVITED,
+                InboundProbe.PARAMETERS,
+                (given, _) -> given.text("member").equals(ThisMachine.name())
+                        ? InboundProbe.send(given)
+                        : Fellows.call(
+                                EtcPve.conf().requiredNode(given.text("member")),
+                                Fellows.QUESTION_SECONDS,
+                                "POST",
+                                "/quorate/send",
+                                given.matching(".*")));
+        route("POST /quorate/send", Audience.ROOT, InboundProbe.PARAMETERS, (given, _) -> InboundProbe.send(given));
+        route("POST /quorate/join", Audience.INVITED, Reception.PARAMETERS, reception::admit);
+        route(
+                "DELETE /quorate/join/{attempt}",
+                Audience.INVITED,
+                Signature.NONE.required("attempt", ValueFormat.NODE),
+                (given, _) -> {
+                    reception.withdraw(given.text("attempt"));
+                    return null;
+                });
+    }
+
+    private void view(String path, Reply reply) {
+        route("GET " + path, Audience.ROOT, Signature.NONE, reply);
+    }
+
+    private void route(String request, Audience audience, Signature signature, Reply reply) {
+        routes.add(new Route(
+                Pattern.compile(request.replaceAll("\\{(\\w+)}", "(?<$1>[^/]+)") + "/?"), audience, signature, reply));
+    }
+
+    /**
+     * The data of the answer.
+     *
+     * @param user as proven to the caller
+     */
+    public JsonNode answer(String user, String method, String path, Map<String, String> parameters) throws IOException {
+        for (Route route : routes) {
+            Matcher request = route.request.matcher(method + ' ' + path);
+            if (request.matches()) {
+                admit(user, route.audience);
+                Map<String, String> all = new HashMap<>(parameters);
+                route.request.namedGroups().keySet().forEach(name -> all.put(name, request.group(name)));
+                return ApiJson.MAPPER.valueToTree(route.reply.to(route.signature.check(all), user));
+            }
+        }
+        admit(user, Audience.INVITED);
+        throw new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "Method '" + method + ' ' + path + "' not implemented");
+    }
+
+    private static void admit(String user, Audience audience) throws IOException {
+        if (audience == Audience.ANYBODY || user.equals(Tickets.ROOT)) {
+            return;
+        }
+        if (!Invitation.isOpen(user)) {
+            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "No ticket");
+        }
+        if (audience == Audience.ROOT) {
+            throw new Refusal(Refusal.Kind.FORBIDDEN, "Permission check failed (user != root@pam)");
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package org.quorate.management.change;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.quorate.config.ClusterConfiguration;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.conf.ListedNode;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.MachineLock;
+import org.quorate.management.host.Programs;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.keys.Certificates;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.keys.SshKeys;
+import org.quorate.posix.file.DurableFile;
+import org.quorate.posix.file.ExclusiveLock;
+
+/** {@code pvecm create} (spec 70 §1.3). What can fail comes before corosync.conf is written, which makes the machine a cluster. */
+public final class Creation {
+    public static final Signature PARAMETERS = Signature.ofNode(1)
+            .required("clustername", ValueFormat.NODE.upTo(15))
+            .optional("token-coefficient", ValueFormat.atLeast(0));
+
+    private static final int KEY_BYTES = 256;
+    private static final int TOKEN_COEFFICIENT_MS = 125;
+    private static final int START_SECONDS = 60;
+
+    private Creation() {}
+
+    public static void requireNoCluster() throws Refusal {
+        if (EtcPve.isInCluster()) {
+            throw new Refusal("cluster config '" + EtcPve.COROSYNC_CONF + "' already exists");
+        }
+    }
+
+    public static void run(Given given, Operator operator) throws IOException {
+        try (ExclusiveLock _ = MachineLock.take(operator)) {
+            requireNoCluster();
+            if (Files.exists(ThisMachine.COROSYNC_CONF)) {
+                throw new Refusal(ThisMachine.COROSYNC_CONF + " is of a former cluster; 'pvecm leave' takes it away");
+            }
+            List<String> errors = ThisMachine.addressErrors(given.addresses(), operator);
+            if (!errors.isEmpty()) {
+                throw new Refusal(String.join("\n", errors));
+            }
+            ClusterConf conf =
+                    conf(given, ThisMachine.name(), ThisMachine.address().toString());
+            operator.advise(
+                    "A cluster of two stops writing when either node is down. Plan for three: a small machine will do as a witness.");
+            SshKeys ssh = new SshKeys(operator);
+            ssh.permitRootLogin();
+            ssh.share("");
+            new Certificates(operator).update(false);
+            SshKeys.shareKnownHosts();
+            if (!Files.exists(ThisMachine.AUTHKEY)) {
+                makeKey(ThisMachine.AUTHKEY, operator);
+            }
+            ClusterConfiguration _ = ThisMachine.configuration(conf);
+            operator.tell("Writing corosync config to " + EtcPve.COROSYNC_CONF);
+            EtcPve.write(EtcPve.COROSYNC_CONF, conf.toBytes());
+            // the file system copies it, too, but maybe after systemd has looked for it
+            DurableFile.replace(ThisMachine.COROSYNC_CONF, conf.toBytes(), "rw-r--r--");
+            operator.tell("Restart corosync and cluster filesystem");
+            Programs.must("systemctl", "restart", "pve-cluster", "corosync");
+            EtcPve.awaitWritable(START_SECONDS);
+        }
+    }
+
+    /** @param address for link 0, if no link is given */
+    static ClusterConf conf(Given given, String name, String address) throws Refusal {
+        Given links = given.links().isEmpty() ? Signature.NONE.withLinks().check(Map.of("link0", address)) : given;
+        return ClusterConf.create(
+                given.text("clustername"),
+                new ListedNode(name, given.number("nodeid", 1), given.number("votes", 1), links.addresses()),
+                links.links(),
+                given.number("token-coefficient", TOKEN_COEFFICIENT_MS));
+    }
+
+    /** {@code pvecm keygen}. */
+    public static void makeKey(Path file, Operator operator) throws IOException {
+        if (Files.exists(file)) {
+            throw new Refusal("key file '" + file + "' already exists");
+        }
+        operator.tell("Corosync Cluster Engine Authentication key generator.\nGathering " + 8 * KEY_BYTES
+                + " bits for key from /dev/urandom.");
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        DurableFile.replace(file, Secrets.random(KEY_BYTES), "r--------");
+        operator.tell("Writing corosync key to " + file + '.');
+    }
+}

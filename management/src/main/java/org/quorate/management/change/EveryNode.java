@@ -1,0 +1,92 @@
+package org.quorate.management.change;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.client.PeerLinks;
+import org.quorate.management.Refusal;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.conf.ListedNode;
+import org.quorate.management.host.RingEngine;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Waiting;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.Fellows;
+
+/** Asks all nodes whether they run with a corosync.conf, and whether its links work. */
+public final class EveryNode {
+    public static final String PATH = "/quorate/ring";
+
+    private static final int PATIENCE_SECONDS = 20;
+
+    private EveryNode() {}
+
+    /** This node's answer: the version that its engine has, and by link the nodes that it is connected to. */
+    public static JsonNode answer() throws IOException {
+        ObjectNode answer = ApiJson.object().put("config_version", RingEngine.version());
+        RingEngine.tell(cluster -> {
+            for (int id : cluster.quorum().nodes()) {
+                cluster.administration().links(id).links().stream()
+                        .filter(PeerLinks.Link::connected)
+                        .forEach(link -> answer.withObjectProperty("link" + link.number())
+                                .put(Integer.toUnsignedString(id), true));
+            }
+        });
+        return answer;
+    }
+
+    /** That all are there to take part in a change. */
+    static void requireOnline(ClusterConf conf) throws IOException {
+        List<ListedNode> absent = RingEngine.absent(conf);
+        if (!absent.isEmpty()) {
+            throw new Refusal(
+                    "All nodes must be online! " + ListedNode.names(absent) + " would not find the others again.");
+        }
+        require(conf, Set.of());
+    }
+
+    /** Waits until all run with this version, and each reaches each other on one of the links, if any are named. */
+    static void require(ClusterConf conf, Set<Integer> links) throws IOException {
+        List<String> lacks = new ArrayList<>();
+        boolean isMet = Waiting.upTo(PATIENCE_SECONDS, () -> {
+            lacks.clear();
+            for (ListedNode node : conf.nodes()) {
+                addLacks(node, conf, links, lacks);
+            }
+            return lacks.isEmpty();
+        });
+        if (!isMet) {
+            throw new Refusal(String.join("\n", lacks));
+        }
+    }
+
+    private static void addLacks(ListedNode node, ClusterConf conf, Set<Integer> links, List<String> lacks) {
+        JsonNode answer;
+        try {
+            answer = node.name().equals(ThisMachine.name())
+                    ? answer()
+                    : Fellows.call(node, Fellows.QUESTION_SECONDS, "GET", PATH, Map.of());
+        } catch (IOException e) {
+            lacks.add(node.name() + " cannot be asked: " + Refusal.of(e).text());
+            return;
+        }
+        if (answer.path("config_version").asLong() != conf.version()) {
+            lacks.add(node.name() + " runs with version " + answer.path("config_version") + " of corosync.conf, not "
+                    + conf.version());
+        }
+        for (ListedNode other : conf.nodes()) {
+            if (!links.isEmpty()
+                    && !other.equals(node)
+                    && links.stream()
+                            .noneMatch(link -> answer.path("link" + link).has(Integer.toUnsignedString(other.id())))) {
+                lacks.add(node.name() + " does not reach " + other.name() + " on link "
+                        + links.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package org.quorate.management.change;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.quorate.client.VoteInfo;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.conf.ListedNode;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.RingEngine;
+import org.quorate.management.host.ThisMachine;
+
+/** {@code pvecm expected} (docs/differences.md 27). */
+public final class ExpectedVotes {
+    /** There while fewer votes are expected than the nodes have. */
+    private static final Path LOWERED = ThisMachine.RUN.resolve("expected-votes-lowered");
+
+    private static final int WRITABLE_SECONDS = 30;
+
+    private ExpectedVotes() {}
+
+    public static void set(int expected, boolean othersAreOff, Operator operator) throws IOException {
+        ClusterConf conf = EtcPve.requireCluster();
+        VoteInfo votes = RingEngine.ask(cluster -> cluster.votes().local());
+        int present = votes.totalVotes();
+        // the engine never expects less than the members and the device have, whether that votes or not
+        List<ListedNode> absent = RingEngine.absent(conf);
+        int all = conf.votes() + votes.deviceVotes();
+        int quorum = Math.max(
+                                expected,
+                                all
+                                        - absent.stream()
+                                                .mapToInt(ListedNode::votes)
+                                                .sum())
+                        / 2
+                + 1;
+        if (expected < present) {
+            throw new Refusal(
+                    present
+                            + " votes are present, so no fewer can be expected. A node that has just gone counts until the ring has noticed");
+        }
+        if (quorum > present) {
+            throw new Refusal("quorum would need " + quorum + " votes, and only " + present + " are present"
+                    + (votes.deviceVotes() > 0 ? "; the quorum device's votes stay expected" : ""));
+        }
+        if (2 * (all - present) > all
+                && !othersAreOff
+                && !operator.confirms(
+                        ListedNode.names(absent)
+                                + " can be quorate without this node. If they are only cut off, both parts will write, and one part's changes will be lost.\nAre they switched off (yes/no)? ")) {
+            throw new Refusal(
+                    "refused, for it could split the cluster; when you have seen that they are off, give --others-are-off");
+        }
+        boolean isMinority = 2 * present <= all;
+        if (isMinority) {
+            Files.writeString(LOWERED, "");
+        }
+        RingEngine.tell(cluster -> cluster.votes().setExpected(expected));
+        EtcPve.awaitWritable(WRITABLE_SECONDS);
+        operator.tell(
+                "Quorum needs " + quorum + " of " + expected + " votes now, and " + EtcPve.ROOT + " can be written.");
+        if (isMinority) {
+            operator.tell("Do not do the same on " + ListedNode.names(absent) + ". All " + all
+                    + " votes are expected again when most of them are back.");
+        }
+    }
+
+    /** By itself the engine raises the number only to the votes present, which the nodes that are still away could outvote. */
+    public static void withdrawIfPossible(Operator operator) throws IOException {
+        if (!Files.exists(LOWERED) || !RingEngine.isRunning()) {
+            return;
+        }
+        VoteInfo votes = RingEngine.ask(cluster -> cluster.votes().local());
+        int all = EtcPve.conf().votes() + votes.deviceVotes();
+        if (2 * votes.totalVotes() > all) {
+            if (votes.expectedVotes() < all) {
+                RingEngine.tell(cluster -> cluster.votes().setExpected(all));
+                operator.tell("most votes are back: all " + all + " are expected again");
+            }
+            Files.deleteIfExists(LOWERED);
+        }
+    }
+}

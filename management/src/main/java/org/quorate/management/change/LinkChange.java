@@ -1,0 +1,118 @@
+package org.quorate.management.change;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.quorate.config.LinkParameters;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.LinkKeys;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.conf.ListedNode;
+import org.quorate.management.conf.NodeAddition;
+import org.quorate.management.host.ConfChange;
+import org.quorate.management.host.EtcPve;
+
+/**
+ * {@code pvecm address}. Engines take a new link or the end of one while they run, but no other address on a link. Each step here leaves the ring
+ * with a link that all have seen working, so it may be broken off anywhere.
+ */
+public final class LinkChange implements AutoCloseable {
+    private final ConfChange change;
+    private final Operator operator;
+
+    /** For who has the {@link MachineLock}. */
+    public LinkChange(Operator operator) throws IOException {
+        ClusterConf conf = EtcPve.requireCluster();
+        if (!conf.totem("transport", "knet").equals("knet")) {
+            throw new Refusal("only the transport knet can change its links while it runs");
+        }
+        EveryNode.requireOnline(conf);
+        this.operator = operator;
+        this.change = ConfChange.begin(operator);
+    }
+
+    /** @param addresses of every node, by its name */
+    public void add(int link, Map<String, String> addresses) throws IOException {
+        ClusterConf conf = EtcPve.conf();
+        if (conf.links().contains(link)) {
+            throw new Refusal("the cluster has a link " + link + " already");
+        }
+        if (!addresses
+                        .keySet()
+                        .equals(conf.nodes().stream().map(ListedNode::name).collect(Collectors.toSet()))
+                || Set.copyOf(addresses.values()).size() != addresses.size()) {
+            throw new Refusal(
+                    "give NODE=ADDRESS, with an address of its own, for each of " + ListedNode.names(conf.nodes()));
+        }
+        add(link, addresses, Map.of());
+    }
+
+    private void add(int link, Map<String, String> addresses, Map<String, String> options) throws IOException {
+        operator.tell("adding link " + link + ": " + addresses);
+        ClusterConf next = change.publish(conf -> conf.addLink(link, addresses, options));
+        try {
+            EveryNode.require(next, Set.of(link));
+        } catch (IOException e) {
+            boolean _ = Thread.interrupted();
+            change.publish(conf -> conf.removeLink(link));
+            throw new Refusal(
+                    Refusal.of(e).text() + "\nLink " + link + " is taken away again. Check the addresses, and UDP port "
+                            + options.getOrDefault(
+                                    "mcastport", KeyValues.defaults().at(link).text(LinkKeys.MCASTPORT))
+                            + " in the firewalls.");
+        }
+        operator.tell("link " + link + " works between all nodes");
+    }
+
+    public void remove(int link) throws IOException {
+        SortedSet<Integer> others = EtcPve.conf().links();
+        if (!others.remove(link) || others.isEmpty()) {
+            throw new Refusal(
+                    others.isEmpty() ? "link " + link + " is the only one" : "the cluster has no link " + link);
+        }
+        EveryNode.require(EtcPve.conf(), others);
+        operator.tell("removing link " + link);
+        EveryNode.require(change.publish(conf -> conf.removeLink(link)), others);
+    }
+
+    /** A spare link with the new addresses carries the ring meanwhile, and proves them first. */
+    public void move(int link, Map<String, String> changed) throws IOException {
+        ClusterConf conf = EtcPve.conf();
+        if (!conf.links().contains(link)) {
+            throw new Refusal("the cluster has no link " + link);
+        }
+        Map<String, String> addresses = new TreeMap<>();
+        conf.nodes().forEach(node -> addresses.put(node.name(), node.addresses().getOrDefault(link, "")));
+        for (var node : changed.entrySet()) {
+            NodeAddition.requireFree(conf, conf.requiredNode(node.getKey()).name(), List.of(node.getValue()));
+            addresses.put(node.getKey(), node.getValue());
+        }
+        int spare = IntStream.range(0, LinkParameters.MAX_LINKS)
+                .filter(number -> !conf.links().contains(number))
+                .findFirst()
+                .orElseThrow(() -> new Refusal("all 8 links are in use; remove this one, and add it again"));
+        add(spare, addresses, Map.of());
+        try {
+            remove(link);
+            add(link, addresses, conf.linkOptions(link));
+            remove(spare);
+        } catch (IOException e) {
+            throw new Refusal(Refusal.of(e).text() + "\nThe ring works, with the new addresses on link " + spare
+                    + ". Go on with 'pvecm address add' and 'remove'.");
+        }
+        operator.tell(
+                "If a node's name resolves to its old address, correct /etc/hosts, then run 'systemctl restart pve-cluster' and 'pvecm updatecerts --force' there.");
+    }
+
+    @Override
+    public void close() {
+        change.close();
+    }
+}

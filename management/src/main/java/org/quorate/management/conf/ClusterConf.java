@@ -1,0 +1,248 @@
+package org.quorate.management.conf;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.quorate.config.LinkParameters;
+import org.quorate.config.file.ConfDocument;
+import org.quorate.config.file.ConfDocument.Section;
+import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.management.GivenLink;
+import org.quorate.management.Refusal;
+
+/** A corosync.conf that is being changed (spec 70 §2). What is not changed stays as it is, comments too. Touches no file. */
+public final class ClusterConf {
+    private final ConfDocument document;
+
+    private ClusterConf(ConfDocument document) {
+        this.document = document;
+    }
+
+    /** @param file for messages */
+    public static ClusterConf parse(String file, byte[] content) throws Refusal {
+        try {
+            ClusterConf conf = new ClusterConf(ConfDocument.parse(file, content));
+            List<ListedNode> _ = conf.nodes();
+            long _ = conf.version();
+            SortedSet<Integer> _ = conf.interfaces();
+            return conf;
+        } catch (ConfSyntaxException e) {
+            throw new Refusal(e.text());
+        } catch (NumberFormatException e) {
+            throw new Refusal(file + ": a nodeid, quorum_votes, linknumber or config_version is no number ("
+                    + e.getMessage() + ')');
+        }
+    }
+
+    /** Of a new cluster (spec 70 §2.4). */
+    public static ClusterConf create(
+            String cluster, ListedNode first, Map<Integer, GivenLink> links, int tokenCoefficient) throws Refusal {
+        StringBuilder interfaces = new StringBuilder();
+        links.forEach((number, link) -> interfaces
+                .append("  interface {\n")
+                .append(link.priority() == 0 ? "" : "    knet_link_priority: " + link.priority() + '\n')
+                .append("    linknumber: " + number + "\n  }\n"));
+        ClusterConf conf = parse("corosync.conf", """
+                logging {
+                  debug: off
+                  to_syslog: yes
+                }
+
+                nodelist {
+                  node {
+                    name: %s
+                  }
+                }
+
+                quorum {
+                  provider: corosync_votequorum
+                }
+
+                totem {
+                  cluster_name: %s
+                  config_version: 1
+                %s  ip_version: ipv4-6
+                  link_mode: passive
+                  secauth: on
+                  token_coefficient: %s
+                  version: 2
+                }
+
+                """.formatted(first.name(), cluster, interfaces, tokenCoefficient)
+                .getBytes(UTF_8));
+        conf.put(first);
+        return conf;
+    }
+
+    public byte[] toBytes() {
+        return document.toBytes();
+    }
+
+    public Section root() {
+        return document.root();
+    }
+
+    /** Of {@code totem.interface}, say; none if the outer one is missing. */
+    public List<Section> sections(String outer, String inner) {
+        return root().sections(outer).stream()
+                .flatMap(section -> section.sections(inner).stream())
+                .toList();
+    }
+
+    public String totem(String key, String absent) {
+        Section totem = root().section("totem");
+        return totem == null ? absent : value(totem, key, absent);
+    }
+
+    public long version() {
+        return Long.parseLong(totem("config_version", "0"));
+    }
+
+    public void setVersion(long version) throws Refusal {
+        required("totem").set("config_version", Long.toString(version));
+    }
+
+    public boolean hasQuorumDevice() {
+        return !sections("quorum", "device").isEmpty();
+    }
+
+    // ---- nodes
+
+    public List<ListedNode> nodes() {
+        return sections("nodelist", "node").stream().map(ClusterConf::read).toList();
+    }
+
+    public Optional<ListedNode> node(String name) {
+        return nodes().stream().filter(node -> node.name().equals(name)).findFirst();
+    }
+
+    public ListedNode requiredNode(String name) throws Refusal {
+        return node(name).orElseThrow(() -> new Refusal("unknown node '" + name + "'"));
+    }
+
+    /** Of all nodes. */
+    public int votes() {
+        return nodes().stream().mapToInt(ListedNode::votes).sum();
+    }
+
+    public static ListedNode read(Section node) {
+        SortedMap<Integer, String> addresses = new TreeMap<>();
+        for (int link = 0; link < LinkParameters.MAX_LINKS; link++) {
+            String address = node.value(addressKey(link));
+            if (address != null) {
+                addresses.put(link, address);
+            }
+        }
+        return new ListedNode(
+                value(node, "name", addresses.getOrDefault(0, "")),
+                Integer.parseUnsignedInt(value(node, "nodeid", "0")),
+                Integer.parseInt(value(node, "quorum_votes", "1")),
+                addresses);
+    }
+
+    /** Adds the node, or changes the one of its name. */
+    public void put(ListedNode node) throws Refusal {
+        Section list = required("nodelist");
+        Section section = sectionOf(node.name()).orElseGet(() -> list.addSection("node"));
+        section.set("name", node.name());
+        section.set("nodeid", Integer.toUnsignedString(node.id()));
+        section.set("quorum_votes", Integer.toString(node.votes()));
+        node.addresses().forEach((link, address) -> section.set(addressKey(link), address));
+    }
+
+    /** So that it has the default, one vote. */
+    public void dropVotesKey(String name) {
+        sectionOf(name).ifPresent(section -> section.remove("quorum_votes"));
+    }
+
+    public void rename(String name, String newName) {
+        sectionOf(name).ifPresent(section -> section.set("name", newName));
+    }
+
+    public void remove(String name) {
+        sectionOf(name).ifPresent(section -> root().sections("nodelist").forEach(list -> list.remove(section)));
+    }
+
+    private Optional<Section> sectionOf(String name) {
+        return sections("nodelist", "node").stream()
+                .filter(node -> read(node).name().equals(name))
+                .findFirst();
+    }
+
+    // ---- links
+
+    /** On which any node has an address. */
+    public SortedSet<Integer> links() {
+        return nodes().stream()
+                .flatMap(node -> node.addresses().keySet().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The links that have a section. */
+    SortedSet<Integer> interfaces() {
+        return sections("totem", "interface").stream()
+                .map(ClusterConf::linkNumber)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    public static int linkNumber(Section link) {
+        return Integer.parseInt(value(link, "linknumber", value(link, "ringnumber", "0")));
+    }
+
+    /** The keys of a link's section. */
+    public Map<String, String> linkOptions(int link) {
+        Map<String, String> options = new TreeMap<>();
+        for (Section section : sections("totem", "interface")) {
+            for (ConfDocument.Item item : section.items()) {
+                if (linkNumber(section) == link && item instanceof ConfDocument.Entry entry) {
+                    options.put(entry.key(), entry.value());
+                }
+            }
+        }
+        return options;
+    }
+
+    /** @param addresses of every node, by its name */
+    public void addLink(int link, Map<String, String> addresses, Map<String, String> options) throws Refusal {
+        // all links have a section, or none (spec 70 §2.5)
+        if (!interfaces().isEmpty() || !options.isEmpty()) {
+            Section section = required("totem").addSection("interface");
+            options.forEach(section::set);
+            section.set("linknumber", Integer.toString(link));
+        }
+        addresses.forEach((name, address) -> sectionOf(name).orElseThrow().set(addressKey(link), address));
+    }
+
+    public void removeLink(int link) throws Refusal {
+        Section totem = required("totem");
+        totem.sections("interface").stream()
+                .filter(section -> linkNumber(section) == link)
+                .toList()
+                .forEach(totem::remove);
+        sections("nodelist", "node").forEach(node -> node.remove(addressKey(link)));
+    }
+
+    static String addressKey(int link) {
+        return "ring" + link + "_addr";
+    }
+
+    private Section required(String name) throws Refusal {
+        Section section = root().section(name);
+        if (section == null) {
+            throw new Refusal("corosync.conf has no section " + name);
+        }
+        return section;
+    }
+
+    private static String value(Section section, String key, String absent) {
+        return Objects.requireNonNullElse(section.value(key), absent);
+    }
+}

@@ -1,0 +1,175 @@
+package org.quorate.management.conf;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.quorate.base.IpAddress;
+import org.quorate.config.LinkParameters;
+import org.quorate.management.Given;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+
+/** What a new node's entry is to be, or why it can have none (spec 70 §1.6, §2.5). Changes nothing. */
+public final class NodeAddition {
+    public static final Signature PARAMETERS = Signature.ofNode(0)
+            .required("node", ValueFormat.NODE)
+            .flag("force")
+            .optional("new_node_ip", ValueFormat.IP)
+            .optional("apiversion", ValueFormat.atLeast(Integer.MIN_VALUE));
+
+    private NodeAddition() {}
+
+    /** Unlike the original it also refuses a node id that is taken, and a taken address that comes as {@code new_node_ip}. */
+    public static ListedNode plan(ClusterConf conf, Given given) throws Refusal {
+        if (given.number("apiversion", 0) < 0) {
+            throw new Refusal("error: unsupported old API version on joining node (" + given.text("apiversion")
+                    + "), cluster node has 1 and supports >= 0. Please upgrade node before joining");
+        }
+        requireSound(conf);
+        String name = given.text("node");
+        requireFree(conf, name, given.addresses().values());
+        SortedMap<Integer, String> addresses = addresses(conf.links(), given);
+        requireFree(conf, name, addresses.values());
+        ListedNode known = conf.node(name).orElse(null);
+        if (known != null) {
+            if (!given.isOn("force")
+                    || given.number("nodeid", known.id()) != known.id()
+                    || given.number("votes", known.votes()) != known.votes()) {
+                throw new Refusal("can't add existing node '" + name + "'");
+            }
+            return new ListedNode(name, known.id(), known.votes(), addresses);
+        }
+        Map<Integer, String> taken = new HashMap<>();
+        conf.nodes().forEach(node -> taken.put(node.id(), node.name()));
+        int id = given.number(
+                "nodeid",
+                IntStream.iterate(1, next -> next + 1)
+                        .filter(free -> !taken.containsKey(free))
+                        .findFirst()
+                        .orElseThrow());
+        if (taken.containsKey(id)) {
+            throw new Refusal("corosync: nodeid " + id + " already used by node '" + taken.get(id) + "'");
+        }
+        return new ListedNode(name, id, given.number("votes", 1), addresses);
+    }
+
+    /** That no node but the named one has any of the addresses. */
+    public static void requireFree(ClusterConf conf, String name, Collection<String> addresses) throws Refusal {
+        for (ListedNode other : conf.nodes()) {
+            for (var used : other.addresses().entrySet()) {
+                IpAddress numeric = IpAddress.parse(used.getValue());
+                if (!other.name().equals(name)
+                        && addresses.stream()
+                                .anyMatch(address -> address.equals(used.getValue())
+                                        || (numeric != null && numeric.equals(IpAddress.parse(address))))) {
+                    throw new Refusal("corosync: address '" + used.getValue() + "' already used on link "
+                            + ClusterConf.addressKey(used.getKey()) + " by node '" + other.name() + "'");
+                }
+            }
+        }
+    }
+
+    private static SortedMap<Integer, String> addresses(SortedSet<Integer> links, Given given) throws Refusal {
+        SortedMap<Integer, String> named = given.addresses();
+        boolean isLegacy = !given.has("new_node_ip") && named.size() == 1 && given.number("apiversion", 0) == 0;
+        if (named.isEmpty() || isLegacy) {
+            String only = isLegacy ? named.values().iterator().next() : given.text("new_node_ip");
+            if (only.isEmpty()) {
+                throw new Refusal("no links and no fallback ip (new_node_ip) given, cannot join cluster");
+            }
+            if (links.size() != 1) {
+                throw new Refusal(
+                        isLegacy
+                                ? "cluster has " + links.size() + " links, but only 1 given"
+                                : "no links given but multiple links found on other nodes, fallback only supported on single-link clusters");
+            }
+            return new TreeMap<>(Map.of(links.first(), only));
+        }
+        for (int link = 0; link < LinkParameters.MAX_LINKS; link++) {
+            if (links.contains(link) != named.containsKey(link)) {
+                throw new Refusal("corosync: link " + link
+                        + (links.contains(link)
+                                ? " exists in cluster config but wasn't specified for new node"
+                                : " specified for new node doesn't exist in cluster config"));
+            }
+        }
+        return named;
+    }
+
+    private static void requireSound(ClusterConf conf) throws Refusal {
+        if (conf.nodes().isEmpty()) {
+            throw new Refusal(Refusal.Kind.NO_CLUSTER, "invalid corosync.conf", Map.of("error0", "no nodes found"));
+        }
+        Map<String, String> errors = new TreeMap<>();
+        if (conf.root().section("totem") == null) {
+            errors.put("error0", "no totem found");
+        }
+        boolean hasSections = !conf.interfaces().isEmpty();
+        Set<Integer> wanted = hasSections ? conf.interfaces() : conf.links();
+        for (ListedNode node : conf.nodes()) {
+            for (int link = 0; link < LinkParameters.MAX_LINKS; link++) {
+                boolean has = node.addresses().containsKey(link);
+                if (has != wanted.contains(link)) {
+                    String lack = hasSections
+                            ? "is missing address forinterface number " + link
+                            : "is missing link " + link + ", which is configured on other nodes";
+                    errors.put(
+                            "error" + errors.size(),
+                            "node '" + node.name() + "' "
+                                    + (has
+                                            ? "has '" + ClusterConf.addressKey(link)
+                                                    + "', but there is no interface number " + link + " configured"
+                                            : lack));
+                }
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw new Refusal(Refusal.Kind.FAILED, "invalid corosync.conf", errors);
+        }
+    }
+
+    /** What the joiner is told of a file that is not wrong, but unwise. */
+    public static List<String> warnings(ClusterConf conf, Function<String, Optional<IpAddress>> resolver) {
+        List<String> warnings = new ArrayList<>();
+        if (!conf.totem("secauth", "").equals("on")
+                && conf.totem("crypto_cipher", "none").equals("none")) {
+            warnings.add(
+                    "warning: authentication/encryption is not explicitly enabled (secauth / crypto_cipher / crypto_hash)");
+        }
+        conf.nodes()
+                .forEach(node -> node.addresses().forEach((link, address) -> {
+                    if (IpAddress.parse(address) == null) {
+                        String which =
+                                ClusterConf.addressKey(link) + " '" + address + "' for node '" + node.name() + "'";
+                        warnings.add(
+                                resolver.apply(address)
+                                        .map(
+                                                ip -> "warning: " + which + " resolves to '" + ip
+                                                        + "' - consider replacing it with the currently resolved IP address for stability")
+                                        .orElse(
+                                                "warning: unable to resolve " + which
+                                                        + " to an IP address according to Corosync's resolve strategy - cluster could fail on restart!"));
+                    }
+                }));
+        return warnings;
+    }
+
+    /** What a lost node will mean, if it means that the others cannot write. */
+    public static Optional<String> frailty(ClusterConf conf) {
+        int most = conf.nodes().stream().mapToInt(ListedNode::votes).max().orElse(0);
+        return conf.nodes().size() == 1 || conf.hasQuorumDevice() || 2 * (conf.votes() - most) > conf.votes()
+                ? Optional.empty()
+                : Optional.of("with " + conf.nodes().size()
+                        + " nodes, one that is down can make /etc/pve read-only on the rest");
+    }
+}

@@ -1,0 +1,74 @@
+package org.quorate.management.join;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.stream.Collectors;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.peer.ApiJson;
+
+/** What was looked at before a join, each line with its remedy if it needs one. */
+final class CheckTable {
+    private static final String FAILED = "FAILED";
+
+    private final ArrayNode rows = ApiJson.MAPPER.createArrayNode();
+
+    void ok(String subject, String finding) {
+        add("ok", subject, finding, "");
+    }
+
+    /** Does not stop the join. */
+    void note(String subject, String finding, String remedy) {
+        add("note", subject, finding, remedy);
+    }
+
+    void fail(String subject, String finding, String remedy) {
+        add(FAILED, subject, finding, remedy);
+    }
+
+    void check(boolean isOk, String subject, String finding, String remedy) {
+        add(isOk ? "ok" : FAILED, subject, finding, isOk ? "" : remedy);
+    }
+
+    private void add(String verdict, String subject, String finding, String remedy) {
+        rows.addObject()
+                .put("verdict", verdict)
+                .put("subject", subject)
+                .put("finding", finding)
+                .put("remedy", remedy);
+    }
+
+    ArrayNode toJson() {
+        return rows;
+    }
+
+    void addAll(JsonNode others) {
+        others.forEach(rows::add);
+    }
+
+    boolean hasFailed() {
+        return rows.findValuesAsText("verdict").contains(FAILED);
+    }
+
+    /** Ends the join if a line has failed. */
+    void report(Operator operator) throws Refusal {
+        for (JsonNode row : rows) {
+            operator.tell("  %-7s %-20s %s"
+                    .formatted(
+                            row.path("verdict").asText(),
+                            row.path("subject").asText(),
+                            row.path("finding").asText()));
+            if (!row.path("remedy").asText().isEmpty()) {
+                operator.tell(" ".repeat(31) + "-> " + row.path("remedy").asText());
+            }
+        }
+        if (hasFailed()) {
+            throw new Refusal("Check if node may join a cluster failed!"
+                    + rows.valueStream()
+                            .filter(row -> row.path("verdict").asText().equals(FAILED))
+                            .map(row -> "\n* " + row.path("subject").asText() + ": "
+                                    + row.path("finding").asText())
+                            .collect(Collectors.joining()));
+        }
+    }
+}

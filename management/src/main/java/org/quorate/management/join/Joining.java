@@ -1,0 +1,255 @@
+package org.quorate.management.join;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.FormerState;
+import org.quorate.management.host.MachineLock;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Waiting;
+import org.quorate.management.keys.Invitation;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.keys.SshKeys;
+import org.quorate.management.keys.Tickets;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.HttpsPeer;
+import org.quorate.management.peer.Peer;
+import org.quorate.management.peer.SshPeer;
+import org.quorate.posix.file.DurableFile;
+import org.quorate.posix.file.ExclusiveLock;
+
+/** {@code pvecm add} and {@code pvecm replace} (spec 70 §1.4, §1.5; docs/differences.md 25). */
+public final class Joining {
+    private static final int QUORUM_SECONDS = 60;
+    /** For other nodes that join, or whose join has to expire. */
+    private static final int TURN_SECONDS = 600;
+
+    private final Given given;
+    private final boolean replaces;
+    private final Operator operator;
+    private String user = Tickets.ROOT;
+
+    public Joining(Given given, boolean replaces, Operator operator) {
+        this.given = given;
+        this.replaces = replaces;
+        this.operator = operator;
+    }
+
+    /** An interrupt takes it back like any failure. */
+    public void run() throws IOException {
+        try (ExclusiveLock _ = MachineLock.take(operator)) {
+            if (JoinJournal.recover(operator)) {
+                return;
+            }
+            JoinChecks.requireJoinable(given, operator);
+            Peer peer = login();
+            Map<String, String> request = request(peer);
+            Map<String, String> staged = staged(request);
+            List<String> online =
+                    operator.wantsClassic() && !replaces && !given.has("invite") ? null : check(peer, staged);
+            JoinJournal journal = JoinJournal.begin(peer, user, replaces, operator);
+            try {
+                operator.tell("Request addition of this node");
+                enter(
+                        online == null ? addAsTheOriginal(peer, request, journal) : admit(peer, staged, journal),
+                        online == null ? List.of() : online);
+                journal.becomeMember();
+            } catch (IOException | RuntimeException e) {
+                boolean _ = Thread.interrupted();
+                operator.warn(Refusal.of(e).text());
+                journal.takeBack();
+                throw new Refusal("Cluster join aborted!");
+            }
+            finish(journal);
+        }
+    }
+
+    private static void finish(JoinJournal journal) throws Refusal {
+        try {
+            journal.finish();
+        } catch (IOException e) {
+            throw new Refusal(
+                    Refusal.of(e).text()
+                            + "\nThis node is a member already. The service quorate-api finishes the join, and so does the same command.");
+        }
+    }
+
+    private Peer login() throws IOException {
+        if (given.isOn("use_ssh")) {
+            return SshPeer.login(given.text("hostname"));
+        }
+        Invitation invitation = given.has("invite") ? Invitation.parse(given.text("invite")) : null;
+        String host = invitation == null || given.has("hostname") ? given.text("hostname") : invitation.host();
+        String password = invitation == null ? password(host) : invitation.secret();
+        user = invitation == null ? Tickets.ROOT : Invitation.userOf(password);
+        operator.tell("Establishing API connection with host '" + host + "'");
+        Peer peer;
+        try {
+            peer = HttpsPeer.login(
+                    host, invitation == null ? fingerprint(host) : invitation.fingerprint(), user, password);
+        } catch (Refusal refusal) {
+            throw refusal.kind() != Refusal.Kind.NOT_LOGGED_IN
+                    ? refusal
+                    : new Refusal("401 authentication failure: "
+                            + (invitation == null
+                                    ? "that is not root's password on " + host
+                                    : "the invitation has expired or has been used; run 'pvecm invite' again"));
+        }
+        operator.tell("Login succeeded.");
+        return peer;
+    }
+
+    private String password(String host) throws IOException {
+        return given.has("password")
+                ? given.text("password")
+                : operator.password("Please enter superuser (root) password for '" + host + "': ");
+    }
+
+    private String fingerprint(String host) throws IOException {
+        if (given.has("fingerprint")) {
+            return given.text("fingerprint");
+        }
+        String shown = HttpsPeer.fingerprintAt(host);
+        if (!operator.confirms(
+                "The authenticity of host '" + host + "' can't be established.\nX509 SHA256 key fingerprint is " + shown
+                        + ".\nAre you sure you want to continue connecting (yes/no)? ")) {
+            throw new Refusal("Fingerprint not verified, abort!");
+        }
+        return shown;
+    }
+
+    /** Spec 70 §1.4.2 steps 3 and 4. */
+    private Map<String, String> request(Peer peer) throws IOException {
+        operator.tell("check cluster join API version");
+        boolean hasVersion;
+        try {
+            hasVersion =
+                    peer.call("GET", "/cluster/config/apiversion", Map.of()).asInt() >= 1;
+        } catch (Refusal older) {
+            hasVersion = false;
+        }
+        Map<String, String> request = given.matching("link[0-7]|nodeid|votes");
+        if (hasVersion) {
+            request.put("apiversion", "1");
+        }
+        if (given.links().isEmpty() && !replaces) {
+            String own = ThisMachine.address().toString();
+            operator.tell("No cluster network links passed explicitly, fallback to local node IP '" + own + "'");
+            request.put(hasVersion ? "new_node_ip" : "link0", own);
+        }
+        return request;
+    }
+
+    /** Without {@code force}: that would let a second machine of a member's name take its place. */
+    private Map<String, String> staged(Map<String, String> request) throws IOException {
+        Map<String, String> staged = new TreeMap<>(request);
+        staged.put("node", ThisMachine.name());
+        staged.put("attempt", Secrets.word());
+        staged.put("replace", replaces ? "1" : "0");
+        staged.put(
+                "guests",
+                JoinJournal.ownGuests().stream().map(Reception::guestId).collect(Collectors.joining(",")));
+        return staged;
+    }
+
+    /** The members that are online; {@code null} if the peer is the original, which has no checks. */
+    private @Nullable List<String> check(Peer peer, Map<String, String> staged) throws IOException {
+        JsonNode plan;
+        try {
+            plan = inTurn(peer, "/quorate/join/check", staged);
+        } catch (Refusal refusal) {
+            if (refusal.kind() != Refusal.Kind.UNKNOWN_REQUEST) {
+                throw refusal;
+            }
+            if (replaces) {
+                throw new Refusal("that node runs the original, which cannot replace a node; use 'pvecm add --force'");
+            }
+            operator.tell("that node runs the original: the links are not tried, and this node's vote counts at once");
+            return null;
+        }
+        return JoinChecks.complete(plan, peer, operator);
+    }
+
+    private JsonNode admit(Peer peer, Map<String, String> staged, JoinJournal journal) throws IOException {
+        journal.undoBy("DELETE", "/quorate/join/" + staged.get("attempt"));
+        return inTurn(peer, "/quorate/join", staged);
+    }
+
+    private JsonNode inTurn(Peer peer, String path, Map<String, String> parameters) throws IOException {
+        for (int seconds = 0; ; seconds++) {
+            try {
+                return peer.call("POST", path, parameters);
+            } catch (Refusal refusal) {
+                if (refusal.kind() != Refusal.Kind.BUSY || seconds == TURN_SECONDS) {
+                    throw refusal;
+                }
+                if (seconds % 10 == 0) {
+                    operator.tell("waiting: " + refusal.getMessage());
+                }
+                Waiting.pause(Duration.ofSeconds(1));
+            }
+        }
+    }
+
+    private JsonNode addAsTheOriginal(Peer peer, Map<String, String> request, JoinJournal journal) throws IOException {
+        String path = "/cluster/config/nodes/" + ThisMachine.name();
+        if (given.isOn("force")) {
+            request.put("force", "1");
+        }
+        JsonNode welcome;
+        try {
+            welcome = inTurn(peer, path, request);
+        } catch (Refusal refusal) {
+            if (refusal.kind() == Refusal.Kind.UNKNOWN_REQUEST) {
+                throw new Refusal(
+                        "Remote side is not able to use API for Cluster join!\nPass the 'use_ssh' switch or update the remote side.");
+            }
+            StringBuilder text = new StringBuilder("An error occurred on the cluster node: " + refusal.getMessage());
+            refusal.errors()
+                    .forEach((key, error) -> text.append(key.startsWith("warning") ? "\n* " : "\n! ")
+                            .append(error));
+            throw new Refusal(text.toString());
+        }
+        // only now, and only without force, is it sure that the entry is of this try
+        if (!given.isOn("force")) {
+            journal.undoBy("DELETE", path);
+        }
+        return welcome;
+    }
+
+    private void enter(JsonNode welcome, List<String> online) throws IOException {
+        welcome.path("warnings").forEach(warning -> operator.warn("cluster: " + warning.asText()));
+        byte[] key = JoinChecks.key(welcome);
+        operator.tell("Join request OK, finishing setup locally");
+        SshKeys.unshareKnownHosts();
+        FormerState.setAside(operator);
+        Files.createDirectories(ThisMachine.AUTHKEY.getParent());
+        if (key.length > 0) {
+            DurableFile.replace(ThisMachine.AUTHKEY, key, "r--------");
+        }
+        DurableFile.replace(ThisMachine.COROSYNC_CONF, ApiJson.asBytes(welcome.path("corosync_conf")), "rw-r--r--");
+        CheckTable table = new CheckTable();
+        new OutboundProbe(ThisMachine.configuration(ThisMachine.COROSYNC_CONF)).run(online, table);
+        table.report(operator);
+        CatchUp.forgetRemoval();
+        FormerState.startServices();
+        operator.begin("waiting for quorum...");
+        // a node with many votes is quorate alone, and must not write before it has the others' tree
+        boolean isIn = Waiting.upTo(QUORUM_SECONDS, () -> EtcPve.isQuorate() && Files.isDirectory(EtcPve.NODES));
+        operator.tell(isIn ? "OK" : "");
+        if (!isIn) {
+            throw new Refusal("this node is not in the cluster after " + QUORUM_SECONDS
+                    + " s; 'journalctl -u corosync -u pve-cluster' names the cause");
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package org.quorate.management.join;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
+import org.quorate.config.ClusterConfiguration;
+import org.quorate.config.CryptoParameters;
+import org.quorate.config.LinkParameters;
+import org.quorate.config.Member;
+import org.quorate.config.Transport;
+import org.quorate.knet.crypto.PacketProtection;
+import org.quorate.knet.crypto.PacketSizes;
+import org.quorate.knet.packet.PacketHeader;
+import org.quorate.knet.packet.PmtudPacket;
+import org.quorate.knet.packet.Protocol;
+import org.quorate.management.Refusal;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Waiting;
+import org.quorate.runtime.host.SecureRandomSource;
+
+/**
+ * Whether the members' engines answer this node: knet's own probes (spec 10 §10.4), of full size and with the cluster's key. Engines answer only
+ * a listed node, so this comes after the admission, but before any engine here could disturb the ring.
+ */
+final class OutboundProbe {
+    private static final int PATIENCE_SECONDS = 3;
+    private static final long REPEAT_NANOS = 250_000_000;
+    /** Around a packet, for salt and padding. */
+    private static final int MARGIN = 16;
+
+    private final ClusterConfiguration cluster;
+    private final PacketSizes sizes;
+    private final @Nullable PacketProtection protection;
+
+    OutboundProbe(ClusterConfiguration cluster) {
+        this.cluster = cluster;
+        CryptoParameters crypto = cluster.knet().crypto();
+        sizes = PacketSizes.of(crypto);
+        protection = crypto.isEnabled() ? PacketProtection.ENCRYPTING.create(crypto, new SecureRandomSource()) : null;
+    }
+
+    /** @param online names of the members to try */
+    void run(Collection<String> online, CheckTable table) throws IOException {
+        if (cluster.transport() != Transport.KNET) {
+            return;
+        }
+        List<Member> members = cluster.members().stream()
+                .filter(member -> online.contains(String.valueOf(member.name())))
+                .toList();
+        for (LinkParameters link : cluster.knet().links()) {
+            IpAddress own = cluster.localMember().address(link.link()).orElseThrow();
+            int mtu = InboundProbe.mtu(own);
+            Map<Integer, Integer> answered = probe(link, own, mtu, members);
+            for (Member member : members) {
+                String subject = "link " + link.link() + " to " + member.name();
+                Integer size = answered.get(member.nodeId());
+                if (size == null) {
+                    table.fail(
+                            subject,
+                            "no answer from UDP port " + link.port(),
+                            "allow that port in the firewalls; see that it runs with the key in its "
+                                    + ThisMachine.AUTHKEY);
+                } else {
+                    table.check(
+                            size == mtu,
+                            subject,
+                            mtu
+                                    + (size == mtu
+                                            ? " bytes are answered"
+                                                    + (protection == null ? "" : ", with the cluster's key")
+                                            : " bytes, the MTU here, do not arrive; small datagrams do"),
+                            "give all interfaces and switches of this link the same MTU");
+                }
+            }
+        }
+    }
+
+    /** The largest size that each node has answered. */
+    private Map<Integer, Integer> probe(LinkParameters link, IpAddress own, int mtu, List<Member> members)
+            throws IOException {
+        Map<Integer, Integer> answered = new HashMap<>();
+        int full = sizes.maxUserData(mtu - InboundProbe.headers(own)) + Protocol.FULL_HEADER;
+        BooleanSupplier isDone =
+                () -> members.stream().allMatch(member -> answered.getOrDefault(member.nodeId(), 0) == mtu);
+        try (DatagramSocket socket = InboundProbe.bind(own, link.port())) {
+            boolean _ = Waiting.upTo(PATIENCE_SECONDS, () -> {
+                for (Member member : members) {
+                    InetAddress to =
+                            ThisMachine.inet(member.address(link.link()).orElseThrow());
+                    for (byte[] datagram : List.of(seal(link, Protocol.FULL_HEADER, 0), seal(link, full, mtu))) {
+                        socket.send(new DatagramPacket(datagram, datagram.length, to, link.port()));
+                    }
+                }
+                long end = System.nanoTime() + REPEAT_NANOS;
+                while (!isDone.getAsBoolean()) {
+                    DatagramPacket packet = InboundProbe.receive(socket, end);
+                    if (packet == null) {
+                        break;
+                    }
+                    note(packet, answered);
+                }
+                return isDone.getAsBoolean();
+            });
+        } catch (SocketException e) {
+            throw new Refusal("cannot send on link " + link.link() + " to UDP port " + link.port() + ": "
+                    + e.getMessage() + "; check this machine's firewall and routes");
+        }
+        return answered;
+    }
+
+    private byte[] seal(LinkParameters link, int length, int size) {
+        byte[] clear = new byte[length + 2 * MARGIN];
+        PmtudPacket.encodeProbe(clear, MARGIN, length, cluster.localNodeId(), link.link(), size);
+        if (protection == null) {
+            return Arrays.copyOfRange(clear, MARGIN, MARGIN + length);
+        }
+        byte[] wire = new byte[sizes.wire(length) + MARGIN];
+        return Arrays.copyOf(wire, protection.seal(clear, MARGIN, length, wire, 0));
+    }
+
+    private void note(DatagramPacket packet, Map<Integer, Integer> answered) {
+        byte[] clear = packet.getData().clone();
+        int length = protection == null
+                ? packet.getLength()
+                : protection.open(packet.getData(), 0, packet.getLength(), clear);
+        PmtudPacket reply = new PmtudPacket();
+        if (reply.decode(clear, sizes.saltBytes(), length)
+                && PacketHeader.type(clear, sizes.saltBytes()) == PacketHeader.PMTUD_REPLY) {
+            answered.merge(reply.node(), reply.size(), Math::max);
+        }
+    }
+}

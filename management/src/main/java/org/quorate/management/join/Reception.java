@@ -1,0 +1,221 @@
+package org.quorate.management.join;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.config.LinkParameters;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.conf.ListedNode;
+import org.quorate.management.conf.NodeAddition;
+import org.quorate.management.host.ClusterNotice;
+import org.quorate.management.host.ConfChange;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.FileTrees;
+import org.quorate.management.host.MachineLock;
+import org.quorate.management.host.RingEngine;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.keys.Invitation;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.posix.file.ExclusiveLock;
+
+/** The cluster's end of a join. */
+public final class Reception {
+    /** Of a join with {@link Probation}; {@code guests} are ids with commas between them. */
+    public static final Signature PARAMETERS = NodeAddition.PARAMETERS
+            .flag("replace")
+            .optional("guests", ValueFormat.TEXT)
+            .required("attempt", ValueFormat.NODE);
+
+    private final Operator operator;
+
+    public Reception(Operator operator) {
+        this.operator = operator;
+    }
+
+    /** The original's way, in which the votes count at once (spec 70 §1.6). */
+    public JsonNode addNode(Given given) throws IOException {
+        EtcPve.requireQuorum();
+        try (ExclusiveLock _ = MachineLock.take(operator);
+                ConfChange change = ConfChange.begin(operator)) {
+            ListedNode node = NodeAddition.plan(EtcPve.conf(), given);
+            requireTurn("");
+            if (EtcPve.conf().node(node.name()).isPresent()) {
+                operator.tell("forcing overwrite of configured node '" + node.name() + "'");
+            }
+            EtcPve.makeNodeDirectories(node.name());
+            ClusterNotice.log("adding node " + node.name() + " to cluster", operator);
+            return welcome(change.publish(conf -> {
+                conf.put(node);
+                if (node.votes() == 0 && operator.wantsClassic()) {
+                    conf.dropVotesKey(node.name());
+                }
+            }));
+        }
+    }
+
+    /** Changes nothing. Tells what was checked, the node's links with their ports, and who is there to try them with. */
+    public JsonNode check(Given given) throws IOException {
+        CheckTable table = new CheckTable();
+        ObjectNode answer = ApiJson.object().set("checks", table.toJson());
+        String here = ThisMachine.name();
+        if (!EtcPve.isInCluster()) {
+            table.fail("cluster", here + " is in no cluster", "run 'pvecm create NAME' there");
+            return answer;
+        }
+        boolean isQuorate = EtcPve.isQuorate();
+        table.check(
+                isQuorate,
+                "quorum",
+                here + (isQuorate ? " is quorate" : " has no quorum"),
+                "start the missing nodes; 'pvecm status' there shows who is in");
+        if (!isQuorate) {
+            return answer;
+        }
+        requireTurn(given.text("node"));
+        try {
+            checkEntry(given, table, answer);
+        } catch (Refusal refusal) {
+            table.fail("node list", refusal.text(), remedy(refusal.getMessage()));
+        }
+        List<String> taken = EtcPve.guests(EtcPve.NODES).stream()
+                .map(Reception::guestId)
+                .filter(Set.copyOf(List.of(given.text("guests").split(",")))::contains)
+                .toList();
+        if (!taken.isEmpty()) {
+            table.fail(
+                    "guests",
+                    "the cluster has guests with the same ids: " + String.join(", ", taken),
+                    "give those of the new node other ids");
+        }
+        return answer;
+    }
+
+    static String guestId(Path file) {
+        return String.valueOf(file.getFileName()).replace(".conf", "");
+    }
+
+    private static void checkEntry(Given given, CheckTable table, ObjectNode answer) throws IOException {
+        ListedNode node = entry(given);
+        ClusterConf conf = EtcPve.conf();
+        conf.put(node);
+        ObjectNode links = answer.putObject("links");
+        for (LinkParameters link : ThisMachine.configuration(conf).knet().links()) {
+            links.putObject("link" + link.link())
+                    .put("address", node.addresses().get(link.link()))
+                    .put("port", link.port());
+        }
+        table.ok("node list", node.name() + " gets id " + node.id() + ", and corosync.conf is valid with it");
+        NodeAddition.frailty(conf)
+                .ifPresent(frailty ->
+                        table.note("votes", frailty, "add a further node as a witness: any small machine will do"));
+        if (conf.hasQuorumDevice() && !given.isOn("replace")) {
+            table.note("votes", "the cluster has a quorum device", "set it up anew after the join, or remove it");
+        }
+        List<ListedNode> absent = RingEngine.absent(conf);
+        ArrayNode members = answer.putArray("members");
+        for (ListedNode other : conf.nodes()) {
+            if (!other.name().equals(node.name())) {
+                ObjectNode member =
+                        members.addObject().put("name", other.name()).put("online", !absent.contains(other));
+                other.addresses().values().forEach(member.putArray("addresses")::add);
+            }
+        }
+    }
+
+    private static String remedy(String refusal) {
+        if (refusal.contains("existing node")) {
+            return "give this machine another name; or use 'pvecm replace' if it is that node installed anew";
+        }
+        if (refusal.contains("nodeid")) {
+            return "leave --nodeid out, and the lowest free one is taken";
+        }
+        return refusal.contains("link")
+                ? "give one free address of this machine for each link of the cluster: --link0 ADDRESS ..."
+                : "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
+    }
+
+    private static ListedNode entry(Given given) throws IOException {
+        ClusterConf conf = EtcPve.conf();
+        String name = given.text("node");
+        if (given.isOn("replace")) {
+            ListedNode known = conf.requiredNode(name);
+            if (!RingEngine.absent(conf).contains(known)) {
+                throw new Refusal(
+                        "the node '" + name + "' is running; switch it off for good before another takes its place");
+            }
+            return known;
+        }
+        if (abandoned(name).filter(earlier -> earlier.isWithoutVotes(conf)).isPresent()) {
+            conf.remove(name);
+        }
+        return NodeAddition.plan(conf, given);
+    }
+
+    /** An earlier try of the same node. */
+    private static Optional<Probation> abandoned(String name) throws IOException {
+        Optional<Probation> earlier = Probation.of(name);
+        return earlier.isPresent() && !earlier.get().isInRing() ? earlier : Optional.empty();
+    }
+
+    /** Lists the node without a vote, and hands out the key. */
+    public JsonNode admit(Given given, String user) throws IOException {
+        try (ExclusiveLock _ = MachineLock.take(operator);
+                ConfChange change = ConfChange.begin(operator)) {
+            requireTurn(given.text("node"));
+            ListedNode node = entry(given);
+            Invitation.claim(user, node.name());
+            if (given.isOn("replace")) {
+                ClusterNotice.log("replacing node " + node.name(), operator);
+                return welcome(EtcPve.conf());
+            }
+            Optional<Probation> earlier = abandoned(node.name());
+            if (earlier.isPresent()) {
+                earlier.get().cancel(change, operator);
+            }
+            ClusterNotice.log("adding node " + node.name() + " to cluster", operator);
+            new Probation(node.name(), node.votes(), user, given.text("attempt")).begin();
+            return welcome(change.publish(conf -> conf.put(node.withVotes(0))));
+        }
+    }
+
+    /** Takes back what {@link #admit} has done in this attempt, if anything. */
+    public void withdraw(String attempt) throws IOException {
+        try (ExclusiveLock _ = MachineLock.take(operator);
+                ConfChange change = ConfChange.begin(operator)) {
+            Optional<Probation> probation =
+                    Probation.current().filter(one -> one.attempt().equals(attempt));
+            if (probation.isPresent()) {
+                probation.get().cancel(change, operator);
+            }
+        }
+    }
+
+    private static void requireTurn(String node) throws IOException {
+        Optional<Probation> other =
+                Probation.current().filter(probation -> !probation.node().equals(node));
+        if (other.isPresent()) {
+            throw new Refusal(Refusal.Kind.BUSY, "node '" + other.get().node() + "' is joining");
+        }
+    }
+
+    private static JsonNode welcome(ClusterConf conf) throws IOException {
+        byte[] key = FileTrees.bytes(ThisMachine.AUTHKEY);
+        ObjectNode answer = ApiJson.object()
+                .put("corosync_authkey", ApiJson.asText(key))
+                .put("authkey_sha256", Secrets.sha256(key))
+                .put("corosync_conf", ApiJson.asText(conf.toBytes()));
+        NodeAddition.warnings(conf, ThisMachine::resolve).forEach(answer.putArray("warnings")::add);
+        return answer;
+    }
+}

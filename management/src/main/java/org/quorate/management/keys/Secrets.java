@@ -1,0 +1,66 @@
+package org.quorate.management.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.quorate.management.Refusal;
+
+/** Random words, and proofs of knowing one. */
+public final class Secrets {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private Secrets() {}
+
+    public static byte[] random(int length) {
+        byte[] bytes = new byte[length];
+        RANDOM.nextBytes(bytes);
+        return bytes;
+    }
+
+    /** 128 bits in hexadecimal. */
+    public static String word() {
+        return HexFormat.of().formatHex(random(16));
+    }
+
+    /** In hexadecimal. */
+    public static String digest(String algorithm, byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(bytes));
+        } catch (NoSuchAlgorithmException everyJavaHasIt) {
+            throw new IllegalStateException(everyJavaHasIt);
+        }
+    }
+
+    public static String sha256(byte[] bytes) {
+        return digest("SHA-256", bytes);
+    }
+
+    /** HMAC-SHA256 in hexadecimal, by a key derived for this purpose: it is of no use for another, such as the ring's packets. */
+    public static String proof(byte[] key, String purpose, String text) throws Refusal {
+        if (key.length == 0) {
+            throw new Refusal("the key for '" + purpose + "' is empty; run 'pvecm updatecerts'");
+        }
+        return HexFormat.of().formatHex(hmac(hmac(key, "quorate " + purpose), text));
+    }
+
+    private static byte[] hmac(byte[] key, String text) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+            return mac.doFinal(text.getBytes(UTF_8));
+        } catch (GeneralSecurityException everyJavaHasIt) {
+            throw new IllegalStateException(everyJavaHasIt);
+        }
+    }
+
+    /** In a time that does not tell where they differ. */
+    public static boolean areEqual(String one, String other) {
+        return MessageDigest.isEqual(one.getBytes(UTF_8), other.getBytes(UTF_8));
+    }
+}

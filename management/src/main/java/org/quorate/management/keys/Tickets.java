@@ -1,0 +1,54 @@
+package org.quorate.management.keys;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.management.Refusal;
+
+/** Proofs of a login that every node of the cluster accepts for two hours, and the tokens that go with changes (spec 70 §5). */
+public final class Tickets {
+    public static final String ROOT = "root@pam";
+
+    private static final Duration LIFE = Duration.ofHours(2);
+    /** What another node's clock may be ahead. */
+    private static final Duration SKEW = Duration.ofMinutes(5);
+
+    private static final Pattern FORM = Pattern.compile("(PVE:([^:]+):([0-9A-F]{8,12}))::([0-9a-f]{64})");
+
+    private final byte[] key;
+    private final Clock clock;
+
+    public Tickets(byte[] key, Clock clock) {
+        this.key = key.clone();
+        this.clock = clock;
+    }
+
+    /** With the key that the cluster has now. */
+    public static Tickets ofCluster() throws IOException {
+        return new Tickets(Files.readAllBytes(Certificates.TICKET_KEY), Clock.systemUTC());
+    }
+
+    public String issue(String user) throws Refusal {
+        String claim = "PVE:%s:%08X".formatted(user, clock.instant().getEpochSecond());
+        return claim + "::" + Secrets.proof(key, "ticket", claim);
+    }
+
+    /** Whose it is, if it is genuine and has not expired. */
+    public Optional<String> user(String ticket) throws Refusal {
+        Matcher parts = FORM.matcher(ticket);
+        if (!parts.matches() || !Secrets.areEqual(parts.group(4), Secrets.proof(key, "ticket", parts.group(1)))) {
+            return Optional.empty();
+        }
+        long age = clock.instant().getEpochSecond() - Long.parseLong(parts.group(3), 16);
+        return age >= -SKEW.toSeconds() && age < LIFE.toSeconds() ? Optional.of(parts.group(2)) : Optional.empty();
+    }
+
+    /** What a page of another site cannot know, though a browser would send the ticket for it. */
+    public String csrfToken(String ticket) throws Refusal {
+        return Secrets.proof(key, "csrf", ticket);
+    }
+}

@@ -1,0 +1,41 @@
+package org.quorate.management.peer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.Map;
+import org.quorate.management.Refusal;
+import org.quorate.management.conf.ListedNode;
+import org.quorate.management.keys.Certificates;
+import org.quorate.management.keys.Tickets;
+
+/** One member asks another: the tree has the key for a ticket, and the certificate to expect. */
+public final class Fellows {
+    public static final int QUESTION_SECONDS = 10;
+
+    private Fellows() {}
+
+    /** At the first of its addresses that answers. */
+    public static JsonNode call(
+            ListedNode node, int patienceSeconds, String method, String path, Map<String, String> parameters)
+            throws IOException {
+        Tickets tickets = Tickets.ofCluster();
+        String ticket = tickets.issue(Tickets.ROOT);
+        IOException silence = new IOException(node.name() + " has no address");
+        for (String address : node.addresses().values()) {
+            try {
+                return new HttpsPeer(
+                                address,
+                                Certificates.fingerprint(node.name()),
+                                ticket,
+                                tickets.csrfToken(ticket),
+                                patienceSeconds)
+                        .call(method, path, parameters);
+            } catch (Refusal answered) {
+                throw answered;
+            } catch (IOException e) {
+                silence = e;
+            }
+        }
+        throw silence;
+    }
+}

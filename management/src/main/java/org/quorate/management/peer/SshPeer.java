@@ -1,0 +1,81 @@
+package org.quorate.management.peer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.quorate.management.Refusal;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Programs;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.keys.SshKeys;
+
+/** A node by root's ssh (spec 70 §1.4.3). The original's requests become its commands; Quorate's own go to {@code pvecm api}. */
+public final class SshPeer implements Peer {
+    private static final String NODES = "/cluster/config/nodes/";
+
+    private final String host;
+
+    SshPeer(String host) {
+        this.host = host;
+    }
+
+    /** ssh itself asks for what it needs. */
+    public static SshPeer login(String host) throws IOException {
+        SshKeys.prepareClient();
+        Process copy = Programs.builder(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
+                .inheritIO()
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        if (Programs.await(copy) != 0) {
+            throw new Refusal("unable to copy ssh ID");
+        }
+        return new SshPeer(host);
+    }
+
+    @Override
+    public JsonNode call(String method, String path, Map<String, String> parameters) throws IOException {
+        if (path.equals("/cluster/config/apiversion")) {
+            return ApiJson.parse(output(List.of("pvecm", "apiver")));
+        }
+        if (path.startsWith(NODES)) {
+            List<String> words = new ArrayList<>(
+                    List.of("pvecm", method.equals("POST") ? "addnode" : "delnode", path.substring(NODES.length())));
+            parameters.forEach((name, value) -> words.addAll(List.of("--" + name, value)));
+            byte[] _ = output(words);
+            return ApiJson.object()
+                    .put("corosync_authkey", ApiJson.asText(output(List.of("cat", ThisMachine.AUTHKEY.toString()))))
+                    .put("corosync_conf", ApiJson.asText(output(List.of("cat", EtcPve.COROSYNC_CONF.toString()))));
+        }
+        Programs.Ending ending = Programs.run(
+                ApiJson.MAPPER.writeValueAsBytes(parameters), remote(List.of("pvecm", "api", method, path)));
+        if (ending.status() != 0) {
+            throw ending.errors().contains("unknown command")
+                    ? new Refusal(Refusal.Kind.UNKNOWN_REQUEST, host + " has the original's pvecm")
+                    : new IOException("ssh " + host + ": " + ending.errors());
+        }
+        JsonNode answer = ApiJson.parse(ending.output());
+        return ApiJson.data(
+                answer.path("status").asInt(),
+                "no answer of pvecm; does root's shell on " + host + " print something?",
+                answer);
+    }
+
+    private byte[] output(List<String> words) throws IOException {
+        return Programs.output(new byte[0], remote(words).toArray(String[]::new));
+    }
+
+    private List<String> remote(List<String> words) {
+        String line = words.stream()
+                .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+        return List.of("ssh", "-o", "BatchMode=yes", "-o", "ConnectTimeout=10", "-l", "root", "--", host, line);
+    }
+
+    @Override
+    public JsonNode save() {
+        return ApiJson.object().put("host", host);
+    }
+}

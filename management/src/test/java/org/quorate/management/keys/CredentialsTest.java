@@ -1,0 +1,63 @@
+package org.quorate.management.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.management.Refusal;
+
+class CredentialsTest {
+    private static Tickets tickets(String key, long minutes) {
+        return new Tickets(
+                key.getBytes(UTF_8), Clock.fixed(Instant.ofEpochSecond(1_800_000_000 + 60 * minutes), ZoneOffset.UTC));
+    }
+
+    @Test
+    void aTicketLastsTwoHoursWithOneKey() throws Refusal {
+        String ticket = tickets("key", 0).issue(Tickets.ROOT);
+        assertThat(tickets("key", 119).user(ticket)).contains(Tickets.ROOT);
+        assertThat(tickets("key", -4).user(ticket)).contains(Tickets.ROOT);
+        assertThat(tickets("key", 120).user(ticket)).isEmpty();
+        assertThat(tickets("key", -6).user(ticket)).isEmpty();
+        assertThat(tickets("other", 0).user(ticket)).isEmpty();
+        assertThatThrownBy(() -> tickets("", 0).user(ticket)).isInstanceOf(Refusal.class);
+    }
+
+    @Test
+    void noCharacterOfATicketCanBeChanged() throws Refusal {
+        String ticket = tickets("key", 0).issue(Tickets.ROOT);
+        for (int i = 0; i < ticket.length(); i++) {
+            assertThat(tickets("key", 0)
+                            .user(ticket.substring(0, i) + (char) (ticket.charAt(i) ^ 1) + ticket.substring(i + 1)))
+                    .isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.1", "fd00::1"})
+    void anInvitationIsReadOnlyAsAWhole(String host) throws Refusal {
+        Invitation invitation = new Invitation(host, "0B:".repeat(31) + "FF", Secrets.word());
+        String text = invitation.text();
+        assertThat(Invitation.parse(text)).isEqualTo(invitation);
+        assertThatThrownBy(() -> Invitation.parse(text.substring(0, text.length() - 1)))
+                .hasMessageContaining("only a part");
+    }
+
+    @Test
+    void onlyTheKeysOfTheRemovedNodeGo() {
+        List<String> others =
+                List.of("ssh-rsa AAAAb root@pve10", "ssh-rsa AAAAa root@clone", "ssh-ed25519 AAAAc me@pve1");
+        List<String> all =
+                new ArrayList<>(List.of("ssh-rsa AAAAa root@pve1.example.org", "ssh-rsa AAAAa another comment"));
+        all.addAll(others);
+        assertThat(SshKeys.withoutRootOf("pve1", all)).isEqualTo(others);
+    }
+}

@@ -1,0 +1,9 @@
+/** The HTTPS service on port 8006. */
+module org.quorate.web {
+    requires org.quorate.base;
+    requires org.quorate.posix;
+    requires org.quorate.management;
+    requires com.fasterxml.jackson.databind;
+    requires static transitive org.jspecify;
+    requires jdk.httpserver;
+}

@@ -1,0 +1,83 @@
+package org.quorate.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.host.Waiting;
+import org.quorate.management.keys.Invitation;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.keys.Tickets;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.HttpsPeer;
+import org.quorate.posix.process.Pam;
+
+/** {@code /access/ticket}. An address has one try at a time and a wrong one takes 3 s, so it can guess 20 passwords a minute. */
+final class Logins {
+    private static final Duration PENALTY = Duration.ofSeconds(3);
+    /** Of all addresses; fewer than there are threads, so that guessing does not keep out who has a ticket. */
+    private static final int MOST_AT_ONCE = 8;
+
+    private final Set<String> trying = new HashSet<>();
+    private final Operator log;
+
+    Logins(Operator log) {
+        this.log = log;
+    }
+
+    JsonNode login(String from, Map<String, String> parameters) throws IOException {
+        String name = parameters.getOrDefault("username", "");
+        String user = name.contains("@") ? name : name + '@' + parameters.getOrDefault("realm", "");
+        Tickets tickets = Tickets.ofCluster();
+        begin(from);
+        try {
+            long start = System.nanoTime();
+            String objection = objection(user, parameters.getOrDefault("password", ""), from, tickets);
+            if (objection != null) {
+                // fail2ban reads this line, so the name must not be able to bring an address of its own
+                log.warn("authentication failure; rhost=" + from + " user="
+                        + user.substring(0, Math.min(user.length(), 80)).replaceAll("[^\\w@.-]", "?") + " msg="
+                        + objection);
+                Waiting.pause(PENALTY.minusNanos(System.nanoTime() - start));
+                throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "authentication failure");
+            }
+        } finally {
+            end(from);
+        }
+        log.tell("successful auth for user '" + user + "' from " + from);
+        String ticket = tickets.issue(user);
+        return ApiJson.object()
+                .put("username", user)
+                .put("ticket", ticket)
+                .put(HttpsPeer.CSRF_HEADER, tickets.csrfToken(ticket));
+    }
+
+    private static @Nullable String objection(String user, String password, String from, Tickets tickets)
+            throws IOException {
+        if (user.equals(Tickets.ROOT)) {
+            // a ticket in the place of the password renews a login
+            return tickets.user(password).equals(Optional.of(user))
+                    ? null
+                    : Pam.objection("quorate", "root", password, from);
+        }
+        return Secrets.areEqual(user, Invitation.userOf(password)) && Invitation.isOpen(user)
+                ? null
+                : "no such user or invitation";
+    }
+
+    private synchronized void begin(String from) throws Refusal {
+        if (trying.size() >= MOST_AT_ONCE || !trying.add(from)) {
+            throw new Refusal(Refusal.Kind.BUSY, "too many logins at once; try again");
+        }
+    }
+
+    private synchronized void end(String from) {
+        trying.remove(from);
+    }
+}
