@@ -1,5 +1,5 @@
 # Sourced by quorate: builds dist/ from the sources, and leaves archives of loaded classes there, which halve the start of each program.
-# Expects $root, $dist, $self, $JAVA_HOME, $daemon_java_options, $cli_native_access and fail.
+# Expects $root, $sources, $packaged, $dist, $self, $JAVA_HOME, $daemon_java_options, $cli_native_access and fail.
 
 # Builds if the sources are newer than the last build, or in any case with "force".
 build() {
@@ -141,8 +141,10 @@ train() {
     training=$dist/training
     rm -rf "$training"
     mkdir -p "$training/files"
+    [ -z "$packaged" ] || archive_commands
     train_files
     train_daemon
+    wait
     rm -rf "$training"
 }
 
@@ -178,13 +180,13 @@ train_files() {
 train_daemon() {
     head -c 256 /dev/urandom >"$training/authkey"
     # at level 1, for that is where methods go that bin/compiler.json keeps from C2
-    training_node 1 -XX:TieredStopAtLevel=1 "-XX:CompilerDirectivesFile=$root/bin/training-compiler.json" \
+    training_node 1 -XX:TieredStopAtLevel=1 "-XX:CompilerDirectivesFile=$sources/bin/training-compiler.json" \
         -XX:AOTCacheOutput="$dist/daemon.aot.new" &
     recorded=$!
     training_node 2 -Xshare:auto &
     peer=$!
-    timeout 120 "$JAVA_HOME/bin/java" --enable-native-access=org.quorate.posix -p "$dist/lib" --add-modules org.quorate.daemon \
-        "$root/bin/Training.java" "$training/1/socket" || kill "$recorded"
+    timeout 120 "${QUORATE_JDK:-$JAVA_HOME}/bin/java" --enable-native-access=org.quorate.posix -p "$dist/lib" --add-modules org.quorate.daemon \
+        "$sources/bin/Training.java" "$training/1/socket" || kill "$recorded"
     wait "$recorded" && mv -f "$dist/daemon.aot.new" "$dist/daemon.aot"
     kill "$peer"
 }
