@@ -1,5 +1,6 @@
 package org.quorate.ipc.libqb;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
@@ -21,7 +22,7 @@ public final class IpcClient implements AutoCloseable {
     public static final int MULTICAST = 2;
 
     private static final int MIN_BUFFER_BYTES = SetupResponse.BYTES;
-    private static final long SETUP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(10);
     /** While a call waits it looks this often whether the server still lives. */
     private static final int SLICE_MILLIS = 500;
 
@@ -32,6 +33,7 @@ public final class IpcClient implements AutoCloseable {
     private final @Nullable PeerCredentials server;
     private final int bufferBytes;
     private boolean closed;
+    private boolean late;
 
     private IpcClient(UnixSocket setup, ClientChannel channel, @Nullable PeerCredentials server, int bufferBytes) {
         this.setup = setup;
@@ -49,6 +51,13 @@ public final class IpcClient implements AutoCloseable {
      */
     public static IpcClient connect(String service, int wantedBufferBytes, @Nullable String socketDirectory)
             throws PosixException {
+        return connect(service, wantedBufferBytes, socketDirectory, SETUP_TIMEOUT);
+    }
+
+    /** As the other; ETIMEDOUT if the server has not answered in time. */
+    public static IpcClient connect(
+            String service, int wantedBufferBytes, @Nullable String socketDirectory, Duration timeout)
+            throws PosixException {
         UnixAddress address = socketDirectory == null
                 ? UnixAddress.ofPaddedAbstract(service)
                 : UnixAddress.ofPath(socketDirectory + '/' + service);
@@ -61,7 +70,7 @@ public final class IpcClient implements AutoCloseable {
             if (written != request.length) {
                 throw new PosixException("send to " + service, written < 0 ? -written : Errno.EAGAIN);
             }
-            IpcClient client = receiveAnswer(setup, service);
+            IpcClient client = receiveAnswer(setup, service, timeout);
             done = true;
             return client;
         } finally {
@@ -71,11 +80,11 @@ public final class IpcClient implements AutoCloseable {
         }
     }
 
-    private static IpcClient receiveAnswer(UnixSocket setup, String service) throws PosixException {
+    private static IpcClient receiveAnswer(UnixSocket setup, String service, Duration timeout) throws PosixException {
         byte[] answer = new byte[SetupResponse.BYTES];
         PeerCredentials[] server = new PeerCredentials[1];
         int received = 0;
-        long deadline = System.nanoTime() + SETUP_TIMEOUT_NANOS;
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (received < answer.length) {
             int length = setup.readWithCredentials(
                     answer, received, answer.length - received, attached -> server[0] = attached);
@@ -163,18 +172,30 @@ public final class IpcClient implements AutoCloseable {
      * @return length of the answer, or a negated error number as of {@link #send}; ENOBUFS if the answer is longer than the buffer
      */
     public int call(byte[] request, int length, byte[] response) {
-        int sent = send(request, length, ORDINARY);
+        return call(request, length, response, Long.MAX_VALUE);
+    }
+
+    /** As the other; after ETIMEDOUT the connection is abandoned, or the late answer would be taken for the next. */
+    public int call(byte[] request, int length, byte[] response, long timeoutNanos) {
+        int sent = late ? -Errno.ENOTCONN : send(request, length, ORDINARY);
         if (sent != 0) {
             return sent;
         }
         try {
+            int slice = Math.clamp(TimeUnit.NANOSECONDS.toMillis(timeoutNanos), 1, SLICE_MILLIS);
+            long start = System.nanoTime();
             while (true) {
-                int received = channel.receive(response, SLICE_MILLIS);
+                int received = channel.receive(response, slice);
                 if (received != -Errno.ETIMEDOUT) {
                     return received;
                 }
                 if ((Poll.await(setup.fd(), 0, 0) & GONE) != 0) {
                     return -Errno.ENOTCONN;
+                }
+                if (System.nanoTime() - start >= timeoutNanos) {
+                    late = true;
+                    abandon();
+                    return -Errno.ETIMEDOUT;
                 }
             }
         } catch (PosixException e) {
