@@ -68,6 +68,18 @@ class ConnectionTest {
 
     @ParameterizedTest
     @EnumSource(TransportKind.class)
+    void aCallThatIsNotAnsweredInTimeIsTheLast(TransportKind kind) throws Exception {
+        try (ServerThread _ = new ServerThread(settings(kind), service);
+                IpcClient client = connect(settings(kind))) {
+            byte[] response = new byte[BUFFER];
+            assertThat(client.call(EchoService.message(EchoService.SILENT, 16, 0), 16, response, 1_000_000))
+                    .isEqualTo(-Errno.ETIMEDOUT);
+            assertThat(client.call(EchoService.message(1, 16, 0), 16, response)).isEqualTo(-Errno.ENOTCONN);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(TransportKind.class)
     void eventsKeepTheirOrderWhenTheRingIsFullAndTheClientReadsLate(TransportKind kind) throws Exception {
         try (ServerThread server = new ServerThread(settings(kind), service);
                 IpcClient client = connect(settings(kind))) {
