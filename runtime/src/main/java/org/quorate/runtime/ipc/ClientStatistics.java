@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.ipc.libqb.IpcConnection;
 import org.quorate.ipc.libqb.IpcCounters;
@@ -18,6 +19,9 @@ final class ClientStatistics {
     private static final String GLOBAL = CLIENTS + "global.";
 
     private final Map<ServiceId, IpcServer> servers;
+
+    /** Read once: a process is often gone before the end of its connection is told. */
+    private final Map<IpcConnection, String> processNames = new WeakHashMap<>();
 
     ClientStatistics(Map<ServiceId, IpcServer> servers) {
         this.servers = servers;
@@ -44,7 +48,7 @@ final class ClientStatistics {
         return found;
     }
 
-    private static void add(Map<String, CmapValue> all, ServiceId service, IpcConnection connection) {
+    private void add(Map<String, CmapValue> all, ServiceId service, IpcConnection connection) {
         // the original has an address in memory here; what counts is that no two connections share it
         String prefix = CLIENTS + "service" + service.number() + '.'
                 + Integer.toUnsignedString(connection.peer().pid()) + ".0x" + Long.toHexString(connection.number())
@@ -57,7 +61,8 @@ final class ClientStatistics {
         all.put(prefix + "flow_control_count", CmapValue.u64(counters.flowControlCount()));
         all.put(
                 prefix + "procname",
-                CmapValue.string(processName(connection.peer().pid())));
+                CmapValue.string(processNames.computeIfAbsent(
+                        connection, each -> processName(each.peer().pid()))));
         all.put(prefix + "invalid_request", CmapValue.u64(0));
         all.put(prefix + "overload", CmapValue.u64(0));
         all.put(prefix + "requests", CmapValue.u64(counters.requests()));
