@@ -8,6 +8,7 @@ module org.quorate.cli {
     requires org.quorate.base;
     requires org.quorate.clusterfs;
     requires org.quorate.management;
+    requires org.quorate.ipc;
     requires org.quorate.pmxcfs;
     requires org.quorate.posix;
     requires org.quorate.runtime;

@@ -1,0 +1,132 @@
+package org.quorate.cli.libqb;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
+import org.quorate.base.StatusCode;
+import org.quorate.config.cmap.CmapType;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.daemon.control.LinkStatus;
+import org.quorate.ipc.message.CfgMessages;
+import org.quorate.ipc.message.NodeStatusResponse;
+import org.quorate.ipc.message.PlainRequest;
+
+/** The configured nodes with their names, addresses and links, put together from the node list and the service cfg (spec 40 §14). */
+final class RemoteNodes {
+    private static final String ID = "nodeid";
+    private static final String KNET = "knet";
+
+    private final ServiceChannel cfg;
+    private final RemoteMap configuration;
+    private final SortedMap<String, CmapValue> list;
+
+    /** What the keys of each node begin with. */
+    private final SortedMap<Integer, String> prefixes = new TreeMap<>(Integer::compareUnsigned);
+
+    private final int localId;
+
+    RemoteNodes(ServiceChannel cfg, RemoteMap configuration) throws ClusterAccessException {
+        this.cfg = cfg;
+        this.configuration = configuration;
+        localId = localId(cfg);
+        list = configuration.entries("nodelist.node.");
+        list.forEach((key, value) -> {
+            if (key.endsWith('.' + ID) && value.type() == CmapType.U32) {
+                prefixes.put((int) value.asLong(), key.substring(0, key.length() - ID.length()));
+            }
+        });
+    }
+
+    static int localId(ServiceChannel cfg) throws ClusterAccessException {
+        return cfg.call(new PlainRequest(CfgMessages.LOCAL_GET), CfgMessages.LocalGetResponse::decode)
+                .nodeId();
+    }
+
+    int localId() {
+        return localId;
+    }
+
+    /** In the order of the links; none of a node that the daemon does not know. */
+    static List<String> addresses(ServiceChannel cfg, int nodeId) throws ClusterAccessException {
+        CfgMessages.NodeAddressesResponse answer = cfg.callUnless(
+                StatusCode.NOT_EXIST,
+                new CfgMessages.NumberRequest(CfgMessages.GET_NODE_ADDRESSES, nodeId),
+                CfgMessages.NodeAddressesResponse::decode);
+        return answer == null
+                ? List.of()
+                : answer.addresses().stream()
+                        .map(bytes -> IpAddress.ofBytes(bytes).toString())
+                        .toList();
+    }
+
+    List<String> addresses(int nodeId) throws ClusterAccessException {
+        return addresses(cfg, nodeId);
+    }
+
+    @Nullable
+    String name(int nodeId) {
+        return setting(nodeId, "name");
+    }
+
+    private @Nullable String setting(int nodeId, String key) {
+        String prefix = prefixes.get(nodeId);
+        CmapValue value = prefix == null ? null : list.get(prefix + key);
+        return value == null ? null : value.text();
+    }
+
+    LinkStatus links(RemoteMap statistics) throws ClusterAccessException {
+        String transport = configuration.text("totem.transport", KNET);
+        List<String> own = addresses(localId);
+        List<LinkStatus.Node> nodes = new ArrayList<>();
+        for (int id : prefixes.keySet()) {
+            NodeStatusResponse status = cfg.call(
+                    new CfgMessages.NodeStatusGet(id, NodeStatusResponse.VERSION_1), NodeStatusResponse::decode);
+            List<LinkStatus.Link> links = new ArrayList<>();
+            for (int number = 0; number < status.links().size(); number++) {
+                NodeStatusResponse.LinkState state = status.links().get(number);
+                // to itself a node has only one link, but an end of each
+                if (state.enabled() || setting(id, "ring" + number + "_addr") != null) {
+                    String here = links.size() < own.size() ? own.get(links.size()) : "";
+                    links.add(
+                            transport.equals(KNET)
+                                    ? knetLink(number, state, here, latency(statistics, id, number))
+                                    : plainLink(number, state, here));
+                }
+            }
+            nodes.add(new LinkStatus.Node(id, name(id), status.reachable(), status.remote(), status.external(), links));
+        }
+        return new LinkStatus(localId, transport, nodes);
+    }
+
+    private LinkStatus.Link knetLink(int number, NodeStatusResponse.LinkState state, String here, long latency)
+            throws ClusterAccessException {
+        return new LinkStatus.Link(
+                number,
+                state.enabled(),
+                state.connected(),
+                state.dynamicallyConnected(),
+                state.mtu(),
+                configuration.text("totem.interface." + number + ".knet_transport", "udp"),
+                state.source().isEmpty() ? here : state.source(),
+                state.destination(),
+                latency);
+    }
+
+    /** Without knet the daemon gives the other end as the source (spec 50 §14). */
+    private static LinkStatus.Link plainLink(int number, NodeStatusResponse.LinkState state, String here) {
+        return new LinkStatus.Link(
+                number, state.enabled(), state.connected(), false, state.mtu(), "", here, state.source(), -1);
+    }
+
+    private long latency(RemoteMap statistics, int nodeId, int link) throws ClusterAccessException {
+        CmapValue average = nodeId == localId
+                ? null
+                : statistics.get(
+                        "stats.knet.node" + Integer.toUnsignedString(nodeId) + ".link" + link + ".latency_ave");
+        return average == null || average.asLong() == 0 ? -1 : average.asLong();
+    }
+}
