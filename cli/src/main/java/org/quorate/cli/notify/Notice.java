@@ -1,0 +1,53 @@
+package org.quorate.cli.notify;
+
+/** Something that happened in the cluster. Ids are unsigned; states are the words that are sent. */
+public sealed interface Notice {
+    /** The line of the log. */
+    String text();
+
+    /** @param state {@code joined} or {@code left} */
+    record OfMember(String name, int nodeId, String address, String state) implements Notice {
+        @Override
+        public String text() {
+            return who(name, nodeId) + "ip:" + address + ' ' + state;
+        }
+    }
+
+    record OfQuorum(String host, int nodeId, boolean quorate) implements Notice {
+        String state() {
+            return quorate ? "quorate" : "not quorate";
+        }
+
+        @Override
+        public String text() {
+            return who(host, nodeId) + (quorate ? "is now quorate" : "has lost quorum");
+        }
+    }
+
+    record OfClient(String host, int nodeId, String client, boolean connected) implements Notice {
+        String state() {
+            return connected ? "connected" : "disconnected";
+        }
+
+        @Override
+        public String text() {
+            return who(host, nodeId) + client + " is now " + state() + (connected ? " to" : " from") + " corosync";
+        }
+    }
+
+    record OfLink(String host, int nodeId, int peerId, int link, boolean connected) implements Notice {
+        String state() {
+            return connected ? "operational" : "disconnected";
+        }
+
+        @Override
+        public String text() {
+            return who(host, nodeId) + "link " + link + " to node " + Integer.toUnsignedString(peerId) + " is now "
+                    + state();
+        }
+    }
+
+    private static String who(String name, int nodeId) {
+        return name + '[' + Integer.toUnsignedString(nodeId) + "] ";
+    }
+}

@@ -1,0 +1,44 @@
+package org.quorate.cli.notify;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.quorate.base.log.Level;
+
+/** Everywhere that notices go. An output that fails is logged once, holds up no other, and is tried again with the next notice. */
+public final class NoticeOutputs {
+    private final BiConsumer<Level, String> log;
+    private final Map<String, Output> outputs = new LinkedHashMap<>();
+    private final Set<String> failing = new HashSet<>();
+
+    /** One way out. */
+    @FunctionalInterface
+    public interface Output {
+        void send(Notice notice) throws IOException;
+    }
+
+    public NoticeOutputs(BiConsumer<Level, String> log) {
+        this.log = log;
+    }
+
+    /** @param what it sends, for the log */
+    public void add(String what, Output output) {
+        outputs.put(what, output);
+    }
+
+    public void tell(Notice notice) {
+        outputs.forEach((what, output) -> {
+            try {
+                output.send(notice);
+                failing.remove(what);
+            } catch (IOException failed) {
+                if (failing.add(what)) {
+                    log.accept(Level.ERROR, "Could not send " + what + ": " + failed.getMessage());
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,125 @@
+package org.quorate.cli.notify;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.URLDecoder;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.quorate.posix.process.Accounts;
+
+/** Sends notices as signals of D-Bus. Connects when there is one to send, and so again after a restart of the bus. */
+public final class SystemBus implements Closeable {
+    private static final String DEFAULT_ADDRESS = "unix:path=/run/dbus/system_bus_socket";
+    private static final Pattern SOCKET =
+            Pattern.compile("(?:^|;)unix:(?:[^;]*,)?path=((?:[-\\w/.*]|%(?!00)\\p{XDigit}{2})+)(?:$|[,;])");
+
+    /** A bus that hangs must not keep notices from the log for long. */
+    private static final int PATIENCE_MILLIS = 5000;
+
+    private final String address;
+    private final ByteBuffer received = ByteBuffer.allocate(4096);
+    private @Nullable SocketChannel connection;
+    private int serial;
+
+    /** @param address as in {@code DBUS_SYSTEM_BUS_ADDRESS}; {@code null} for the usual one */
+    public SystemBus(@Nullable String address) {
+        this.address = address == null ? DEFAULT_ADDRESS : address;
+    }
+
+    public void send(Notice notice) throws IOException {
+        try {
+            SocketChannel channel = connection != null && isAlive(connection) ? connection : connect();
+            write(channel, BusMessage.of(notice, ++serial));
+        } catch (IOException failed) {
+            close();
+            throw new IOException(address + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    /** Nothing that the bus says matters, but for its end. */
+    private boolean isAlive(SocketChannel channel) {
+        try {
+            int length;
+            do {
+                length = channel.read(received.clear());
+            } while (length > 0);
+            return length == 0;
+        } catch (IOException reset) {
+            return false;
+        }
+    }
+
+    private SocketChannel connect() throws IOException {
+        close();
+        Matcher socket = SOCKET.matcher(address);
+        if (!socket.find()) {
+            throw new IOException("only addresses of the form unix:path=FILE are supported");
+        }
+        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        connection = channel;
+        channel.configureBlocking(false);
+        if (!channel.connect(UnixDomainSocketAddress.of(URLDecoder.decode(socket.group(1), StandardCharsets.UTF_8)))) {
+            throw new IOException("the bus takes no connections");
+        }
+        String user = HexFormat.of().formatHex(ascii(Integer.toUnsignedString(Accounts.effectiveUser())));
+        write(channel, ascii("\0AUTH EXTERNAL " + user + "\r\n"));
+        String answer = readLine(channel);
+        if (!answer.startsWith("OK ")) {
+            throw new IOException("the bus does not admit this user: " + answer);
+        }
+        write(channel, ascii("BEGIN\r\n"));
+        write(channel, BusMessage.hello(++serial));
+        return channel;
+    }
+
+    private String readLine(SocketChannel channel) throws IOException {
+        received.clear();
+        while (received.position() == 0 || received.get(received.position() - 1) != '\n') {
+            await(channel, SelectionKey.OP_READ);
+            if (!received.hasRemaining() || channel.read(received) < 0) {
+                throw new IOException("what listens there does not answer as a bus does");
+            }
+        }
+        return StandardCharsets.US_ASCII.decode(received.flip()).toString().strip();
+    }
+
+    private static void write(SocketChannel channel, byte[] bytes) throws IOException {
+        ByteBuffer rest = ByteBuffer.wrap(bytes);
+        while (rest.hasRemaining()) {
+            if (channel.write(rest) == 0) {
+                await(channel, SelectionKey.OP_WRITE);
+            }
+        }
+    }
+
+    private static void await(SocketChannel channel, int operation) throws IOException {
+        try (Selector selector = Selector.open()) {
+            channel.register(selector, operation);
+            if (selector.select(PATIENCE_MILLIS) == 0) {
+                throw new IOException("the bus did not answer within " + PATIENCE_MILLIS + " ms");
+            }
+        }
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public void close() throws IOException {
+        SocketChannel open = connection;
+        connection = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}
