@@ -20,7 +20,7 @@ final class OriginalWords {
      * @param arguments the same as Java has read them
      */
     static String[] of(String... arguments) {
-        if (Arrays.stream(arguments).allMatch(each -> each.chars().allMatch(OriginalWords::isCertain))) {
+        if (isCertain(String.join("", arguments))) {
             return arguments;
         }
         try {
@@ -33,8 +33,13 @@ final class OriginalWords {
     }
 
     /** In the simplest language Java puts question marks, or the replacement character, for what it does not know. */
-    private static boolean isCertain(int character) {
-        return character < 128 && character != '?';
+    private static boolean isCertain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) >= 128 || text.charAt(i) == '?') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Each word ends with a NUL. */

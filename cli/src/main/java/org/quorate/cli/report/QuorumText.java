@@ -1,7 +1,6 @@
 package org.quorate.cli.report;
 
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,9 +12,6 @@ import org.quorate.services.report.QuorumtoolReport;
 
 /** The text of corosync-quorumtool (spec 50 §15) about what the control socket answers. */
 public final class QuorumText {
-    /** As C's ctime prints it. */
-    private static final DateTimeFormatter CTIME = DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss yyyy", Locale.ROOT);
-
     private final Style style;
     private final NodeNames names;
 
@@ -86,10 +82,29 @@ public final class QuorumText {
         return new QuorumtoolReport.Row(member.nodeId(), member.votes(), qdevice, name(member));
     }
 
+    /** As C's ctime prints it. A formatter would load the data of locales first. */
     private static String ctime(ZonedDateTime time) {
-        String text = time.format(CTIME);
-        // ctime pads the day of the month with a blank: the pattern letter has no such form
-        return time.getDayOfMonth() < 10 ? text.substring(0, 8) + ' ' + text.substring(8) : text;
+        return shortName(time.getDayOfWeek())
+                + ' '
+                + shortName(time.getMonth())
+                + ' '
+                + padded(" ", time.getDayOfMonth())
+                + ' '
+                + padded("0", time.getHour())
+                + ':'
+                + padded("0", time.getMinute())
+                + ':'
+                + padded("0", time.getSecond())
+                + ' '
+                + time.getYear();
+    }
+
+    private static String shortName(Enum<?> dayOrMonth) {
+        return dayOrMonth.name().charAt(0) + dayOrMonth.name().substring(1, 3).toLowerCase(Locale.ROOT);
+    }
+
+    private static String padded(String pad, int number) {
+        return (number < 10 ? pad : "") + number;
     }
 
     private String name(QuorumStatus.Member member) {
@@ -112,13 +127,14 @@ public final class QuorumText {
     private List<QuorumStatus.Member> sorted(List<QuorumStatus.Member> members) {
         List<QuorumStatus.Member> rows = new ArrayList<>(members);
         Comparator<QuorumStatus.Member> byId = (a, b) -> Integer.compareUnsigned(a.nodeId(), b.nodeId());
-        rows.sort(
-                switch (style.order()) {
-                    case NODE_ID -> byId;
-                    case NAME -> Comparator.comparing(this::name).thenComparing(byId);
-                    case ADDRESS ->
-                        Comparator.comparing(QuorumText::firstAddress).thenComparing(byId);
-                });
+        Comparator<QuorumStatus.Member> chosen = switch (style.order()) {
+            case NODE_ID -> byId;
+            case NAME -> (a, b) -> name(a).compareTo(name(b));
+            case ADDRESS -> (a, b) -> firstAddress(a).compareTo(firstAddress(b));
+        };
+        // twice, for the lambdas of Comparator's own methods are in no archive and cost a tool's start milliseconds
+        rows.sort(byId);
+        rows.sort(chosen);
         return rows;
     }
 
