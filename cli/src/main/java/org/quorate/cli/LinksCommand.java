@@ -5,7 +5,6 @@ import org.quorate.cli.report.JsonDocument;
 import org.quorate.cli.report.LinkText;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.LinkStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +45,7 @@ final class LinksCommand implements Callable<Integer> {
 
     private int show() throws CommandFailure {
         LinkStatus status;
-        try (ClusterAccess access = ControlClient.connect(target.controlSocket(), patience.budget())) {
+        try (ClusterAccess access = target.connect(patience.budget())) {
             status = access.linkStatus();
         } catch (ClusterAccessException failed) {
             throw Target.unknown(failed);

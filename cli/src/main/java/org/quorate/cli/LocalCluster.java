@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 
 /** What the commands on a local cluster have in common. */
 final class LocalCluster {
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     @Option(
             names = "--dir",
@@ -31,6 +30,11 @@ final class LocalCluster {
         return (chosen == null ? Playground.defaultDirectory() : chosen)
                 .toAbsolutePath()
                 .normalize();
+    }
+
+    /** As {@code --dir} does. */
+    void choose(Path directory) {
+        chosen = directory;
     }
 
     /** Whether the command line names it. */
@@ -164,17 +168,18 @@ final class LocalCluster {
 
     /** Prints what corosync-quorumtool -s would on the node; returns its exit status. */
     static int quorumStatus(LocalNode node) {
-        return new QuorumTool(Target.environment(node::controlSocket)).run(List.of("-s"));
+        return new QuorumTool(Target.environmentOf(node::connect)).run(List.of("-s"));
     }
 
     /** Tells every change until the process is ended. */
     static void follow(Playground playground) throws InterruptedException {
+        DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss");
         Observation before = Observation.of(playground);
         while (true) {
             TimeUnit.MILLISECONDS.sleep(200);
             Observation now = Observation.of(playground);
             for (String line : now.since(before)) {
-                System.out.println(LocalTime.now(ZoneId.systemDefault()).format(CLOCK) + "  " + line);
+                System.out.println(LocalTime.now(ZoneId.systemDefault()).format(clock) + "  " + line);
             }
             before = now;
         }

@@ -78,7 +78,7 @@ final class MachineCluster {
         return false;
     }
 
-    private static boolean isLoopback(String address) {
+    static boolean isLoopback(String address) {
         return address.startsWith("127.") || List.of("::1", "localhost").contains(address);
     }
 }

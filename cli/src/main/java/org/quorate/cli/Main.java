@@ -9,16 +9,18 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.cli.fs.ByteNames;
+import org.quorate.cli.tools.Blackbox;
 import org.quorate.cli.tools.CfgTool;
 import org.quorate.cli.tools.CmapCtl;
+import org.quorate.cli.tools.CpgTool;
 import org.quorate.cli.tools.Keygen;
+import org.quorate.cli.tools.Notifyd;
 import org.quorate.cli.tools.QuorumTool;
 import org.quorate.cli.tools.ToolEnvironment;
 import org.quorate.daemon.DaemonOptions;
@@ -34,7 +36,8 @@ import picocli.CommandLine.Command;
             "",
             "Help of a command: quorate COMMAND --help, quorate help COMMAND",
             "By their own names, with their exact options and output:",
-            "  quorumtool  cfgtool  cmapctl  keygen   (also as symlinks corosync-quorumtool ...)",
+            "  quorumtool  cfgtool  cmapctl  cpgtool  keygen  notifyd  blackbox",
+            "              also as symlinks corosync-quorumtool ...",
             "  daemon      run the cluster daemon; options of corosync, 'quorate daemon --help'",
             "  pmxcfs      run the cluster file system; options of pmxcfs, 'quorate pmxcfs --help'",
             "",
@@ -62,20 +65,40 @@ import picocli.CommandLine.Command;
         })
 public final class Main implements Runnable {
     /** What has a command line of its own; the last four are the launcher's. */
-    static final List<String> TOOLS =
-            List.of("quorumtool", "cfgtool", "cmapctl", "keygen", "version", "daemon", "pmxcfs", "build", "train");
+    static final List<String> TOOLS = List.of(
+            "quorumtool",
+            "cfgtool",
+            "cmapctl",
+            "cpgtool",
+            "keygen",
+            "notifyd",
+            "blackbox",
+            "version",
+            "daemon",
+            "pmxcfs",
+            "build",
+            "train");
 
     Main() {}
 
     public static void main(String[] arguments) {
+        prepareProcess();
+        int status = execute(OriginalWords.of(arguments));
+        System.out.flush();
+        if (arguments.length > 0 && isTool(arguments[0])) {
+            // they have no hooks, and an orderly exit first searches all jars for a logger
+            System.err.flush();
+            Runtime.getRuntime().halt(status);
+        }
+        System.exit(status);
+    }
+
+    static void prepareProcess() {
         // libraries log to nobody here; that nobody is there need not be said
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         // names of files are bytes, whatever language the environment has
         System.setOut(printer(FileDescriptor.out));
         System.setErr(printer(FileDescriptor.err));
-        int status = execute(OriginalWords.of(arguments));
-        System.out.flush();
-        System.exit(status);
     }
 
     private static PrintStream printer(FileDescriptor descriptor) {
@@ -91,8 +114,9 @@ public final class Main implements Runnable {
         }
         try {
             return switch (first) {
-                case "quorumtool", "cfgtool", "cmapctl", "cmap" -> tool(first, words.subList(1, words.size()));
-                case "keygen" -> new Keygen(environment(new Target())).run(words.subList(1, words.size()));
+                case "quorumtool", "cfgtool", "cmapctl", "cmap", "cpgtool", "notifyd", "blackbox" ->
+                    tool(first, words.subList(1, words.size()));
+                case "keygen" -> new Keygen(new Target().toolEnvironment()).run(words.subList(1, words.size()));
                 case "version", "--version" -> {
                     System.out.println("Quorate " + version());
                     yield ExitCode.OK;
@@ -119,6 +143,10 @@ public final class Main implements Runnable {
                 System.out.print(Pmxcfs.HELP);
                 yield ExitCode.OK;
             }
+            case "notifyd" -> {
+                System.out.print(Notifyd.usage());
+                yield ExitCode.OK;
+            }
             case "version", "build", "train" -> {
                 System.out.println("Usage: quorate " + name);
                 yield ExitCode.OK;
@@ -130,36 +158,16 @@ public final class Main implements Runnable {
     /** The compatible tools know nothing of our options: those that choose the daemon are taken out first. */
     private static int tool(String name, List<String> arguments) throws CommandFailure {
         Target target = new Target();
-        CommandLine chooser = new CommandLine(CommandLine.Model.CommandSpec.create()
-                .addMixin("target", CommandLine.Model.CommandSpec.forAnnotatedObject(target)));
-        List<String> chosen = new ArrayList<>();
-        List<String> rest = new ArrayList<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            String word = arguments.get(i);
-            boolean ours = word.equals("--node") || word.equals("--socket") || word.equals("--dir");
-            if (ours && i + 1 < arguments.size()) {
-                chosen.add(word);
-                chosen.add(arguments.get(++i));
-            } else {
-                rest.add(word);
-            }
-        }
-        try {
-            chooser.parseArgs(chosen.toArray(String[]::new));
-        } catch (CommandLine.ParameterException unusable) {
-            throw new CommandFailure(ExitCode.USAGE, String.valueOf(unusable.getMessage()));
-        }
-        ToolEnvironment environment = environment(target);
+        List<String> rest = target.takeOptions(arguments);
+        ToolEnvironment environment = target.toolEnvironment();
         return switch (name) {
             case "quorumtool" -> new QuorumTool(environment).run(rest);
             case "cfgtool" -> new CfgTool(environment).run(rest);
-            default -> new CmapCtl(environment).run(rest);
+            case "cpgtool" -> CpgTool.of(environment, target::connectLibqb).run(rest);
+            case "notifyd" -> new Notifyd(environment, target::connectLibqb).run(rest);
+            case "blackbox" -> new Blackbox(environment, target.isNamed() ? null : Blackbox.USUAL_DIRECTORY).run(rest);
+            default -> new CmapCtl(environment, target::connectLibqb).run(rest);
         };
-    }
-
-    /** The daemon is looked for when a tool wants it, not for its help. */
-    private static ToolEnvironment environment(Target target) {
-        return Target.environment(target::toolSocket);
     }
 
     static CommandLine commandLine() {

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.report.RecordingText;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.daemon.control.ControlClient;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
 import picocli.CommandLine.Command;
@@ -50,7 +49,7 @@ final class RecordCommand implements Callable<Integer> {
             throw new CommandFailure(file + " exists; choose another name");
         }
         Path written;
-        try (ClusterAccess access = ControlClient.connect(target.controlSocket(), PATIENCE)) {
+        try (ClusterAccess access = target.connect(PATIENCE)) {
             written = Path.of(access.record());
         } catch (ClusterAccessException failed) {
             throw new CommandFailure("nothing was recorded: " + failed.getMessage());

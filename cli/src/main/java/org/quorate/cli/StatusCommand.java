@@ -6,7 +6,6 @@ import org.quorate.cli.report.QuorumText;
 import org.quorate.cli.tools.ToolEnvironment;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.QuorumStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,9 +35,9 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private int show() throws CommandFailure {
-        ToolEnvironment environment = Target.environment(target::controlSocket);
+        ToolEnvironment environment = target.toolEnvironment();
         QuorumStatus status;
-        try (ClusterAccess access = ControlClient.connect(target.controlSocket(), patience.budget())) {
+        try (ClusterAccess access = target.connect(patience.budget())) {
             status = access.quorumStatus();
         } catch (ClusterAccessException failed) {
             throw Target.unknown(failed);

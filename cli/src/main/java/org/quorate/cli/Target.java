@@ -6,6 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +16,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.StatusCode;
+import org.quorate.cli.fs.ByteNames;
+import org.quorate.cli.libqb.LibqbAccess;
+import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.tools.ToolEnvironment;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
@@ -52,6 +58,116 @@ final class Target {
         this.machine = machine;
     }
 
+    /** Takes these options out of a compatible tool's words and returns the rest. Not by picocli, which takes longer than the tool. */
+    List<String> takeOptions(List<String> words) throws CommandFailure {
+        List<String> rest = new ArrayList<>();
+        for (Iterator<String> each = words.iterator(); each.hasNext(); ) {
+            String word = each.next();
+            switch (each.hasNext() ? word : "") {
+                case "--node" -> node = nodeNumber(each.next());
+                case "--socket" -> socket = ByteNames.path(each.next());
+                case "--dir" -> local.choose(ByteNames.path(each.next()));
+                default -> rest.add(word);
+            }
+        }
+        return rest;
+    }
+
+    private static int nodeNumber(String word) throws CommandFailure {
+        try {
+            return Integer.parseInt(word);
+        } catch (NumberFormatException other) {
+            throw new CommandFailure(ExitCode.USAGE, "Invalid value for option '--node': '" + word + "' is not an int");
+        }
+    }
+
+    /** Whether the command line says which daemon. */
+    boolean isNamed() {
+        return node != null || socket != null || local.isChosen();
+    }
+
+    /** To the daemon meant, by its control socket if that is possible. */
+    ClusterAccess connect(Duration budget) throws CommandFailure, ClusterAccessException {
+        ClusterAccess own = isNamed() ? null : machinesDaemon(budget);
+        return own != null ? own : ControlClient.connect(controlSocket(), budget);
+    }
+
+    private ClusterAccess connectTool(Duration budget) throws ClusterAccessException {
+        try {
+            ClusterAccess own = isNamed() ? null : machinesDaemon(budget);
+            return own != null ? own : ControlClient.connect(toolSocket(), budget);
+        } catch (CommandFailure nothingFound) {
+            throw absent(nothingFound);
+        }
+    }
+
+    /** To the daemon meant, for what the control socket does not offer. */
+    LibqbAccess connectLibqb(Duration budget) throws ClusterAccessException {
+        try {
+            LibqbAccess own = isNamed() ? null : machinesLibqb(budget);
+            if (own != null) {
+                return own;
+            }
+            Path control = toolSocket();
+            if (control.equals(machine.controlSocket())) {
+                return LibqbAccess.connect(budget);
+            }
+            Path sockets = control.toAbsolutePath().resolveSibling(LocalNode.CLIENT_SOCKETS);
+            if (socket != null && !Files.isDirectory(sockets)) {
+                System.err.println(
+                        "quorate: this needs the daemon's --client-sockets; with --socket they are looked for in "
+                                + sockets);
+            }
+            return LibqbAccess.connect(sockets, budget);
+        } catch (CommandFailure nothingFound) {
+            throw absent(nothingFound);
+        }
+    }
+
+    private static ClusterAccessException absent(CommandFailure nothingFound) {
+        return new ClusterAccessException(StatusCode.LIBRARY, String.valueOf(nothingFound.getMessage()), nothingFound);
+    }
+
+    /** {@code null} if none runs. */
+    private @Nullable ClusterAccess machinesDaemon(Duration budget) throws CommandFailure, ClusterAccessException {
+        if (!Files.isWritable(machine.controlSocket())) {
+            return machinesLibqb(budget);
+        }
+        try {
+            return ControlClient.connect(machine.controlSocket(), budget);
+        } catch (ClusterAccessException failed) {
+            if (failed.status() == StatusCode.TIMEOUT) {
+                throw failed;
+            }
+            // the socket may be left over from before corosync took our place
+            return machinesLibqb(budget);
+        }
+    }
+
+    /** {@code null} if none runs, or beside a local cluster only the one at 127.0.0.1 that distributions start. */
+    private @Nullable LibqbAccess machinesLibqb(Duration budget) throws CommandFailure, ClusterAccessException {
+        if (!LibqbAccess.mayBeServed()) {
+            return null;
+        }
+        boolean practising = !machine.exists() && local.isRunning();
+        try {
+            return practising && isOnlyOnLoopback(budget) ? null : LibqbAccess.connect(budget);
+        } catch (ClusterAccessException failed) {
+            // where the daemon does not tell this user, the machine's files decide
+            boolean closed = failed.status() == StatusCode.ACCESS || failed.status() == StatusCode.SECURITY;
+            if (failed.status() == StatusCode.LIBRARY || (practising && closed)) {
+                return null;
+            }
+            throw failed;
+        }
+    }
+
+    private static boolean isOnlyOnLoopback(Duration budget) throws ClusterAccessException {
+        try (LibqbAccess access = LibqbAccess.connect(budget)) {
+            return access.addresses(access.localNodeId()).stream().allMatch(MachineCluster::isLoopback);
+        }
+    }
+
     /** Socket of the daemon meant. */
     Path controlSocket() throws CommandFailure {
         if (node != null) {
@@ -77,7 +193,7 @@ final class Target {
     /** As {@link #controlSocket}, for tools of which people expect the machine's state: says if it is another's. */
     Path toolSocket() throws CommandFailure {
         Path found = controlSocket();
-        if (node == null && socket == null && !local.isChosen() && !found.equals(machine.controlSocket())) {
+        if (!isNamed() && !found.equals(machine.controlSocket())) {
             System.err.println("quorate: this machine belongs to no cluster; this is "
                     + local.firstRunning().name() + " of the local one in " + local.directory());
         }
@@ -88,30 +204,19 @@ final class Target {
         if (Files.exists(machine.controlSocket())) {
             return machine.controlSocket();
         }
-        throw new CommandFailure("state unknown: this machine belongs to a cluster, and no Quorate daemon runs for it ("
+        throw new CommandFailure("state unknown: this machine belongs to a cluster, and no daemon runs for it ("
                 + machine.controlSocket()
-                + " is missing). If it is to run corosync, ask 'corosync-quorumtool -s'" + local.insteadOfMachine());
+                + " is missing, and no corosync answers)" + local.insteadOfMachine());
+    }
+
+    /** The daemon is looked for when a tool wants it, not for its help. */
+    ToolEnvironment toolEnvironment() {
+        return environmentOf(this::connectTool);
     }
 
     /** For the tools, over this process's streams. */
-    static ToolEnvironment environment(Lookup lookup) {
-        return new ToolEnvironment(
-                System.out, System.err, budget -> connect(lookup, budget), ZonedDateTime::now, Target::nameOf);
-    }
-
-    /** Finds the socket when it is wanted. */
-    @FunctionalInterface
-    interface Lookup {
-        Path find() throws CommandFailure;
-    }
-
-    private static ClusterAccess connect(Lookup lookup, Duration budget) throws ClusterAccessException {
-        try {
-            return ControlClient.connect(lookup.find(), budget);
-        } catch (CommandFailure nothingFound) {
-            throw new ClusterAccessException(
-                    StatusCode.LIBRARY, String.valueOf(nothingFound.getMessage()), nothingFound);
-        }
+    static ToolEnvironment environmentOf(ToolEnvironment.Connector connector) {
+        return new ToolEnvironment(System.out, System.err, connector, ZonedDateTime::now, Target::nameOf);
     }
 
     /** What a command says when the daemon could not be asked: the state is unknown, never empty. */

@@ -121,6 +121,15 @@ final class RecordAndReplayCommandTest {
     // ---- record
 
     @Test
+    void blackboxOfANamedDaemonNeverShowsTheMachines() {
+        assertThat(Main.execute(
+                        "blackbox", "--socket", directory.resolve("none").toString()))
+                .isOne();
+        assertThat(console.out()).isEmpty();
+        assertThat(console.err()).contains("nothing was recorded: no daemon listens on");
+    }
+
+    @Test
     void recordsIntoAFileOfItsOwner() throws Exception {
         assertThat(Main.execute("record", "--socket", socket(), file("b.rec"))).isEqualTo(ExitCode.OK);
         assertThat(console.out())

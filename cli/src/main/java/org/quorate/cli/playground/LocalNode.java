@@ -14,6 +14,9 @@ import org.quorate.daemon.control.ControlClient;
 
 /** One daemon of a playground and its files. */
 public final class LocalNode {
+    /** The directory of the services' sockets, beside the control socket. */
+    public static final String CLIENT_SOCKETS = "ipc";
+
     /** How the launcher is told what the process is called. */
     static final String PROCESS_NAME = "QUORATE_PROCESS_NAME";
 
@@ -66,7 +69,7 @@ public final class LocalNode {
 
     /** Where clients of corosync's protocol find this node, and nowhere else. */
     Path clientSockets() {
-        return directory.resolve("ipc");
+        return directory.resolve(CLIENT_SOCKETS);
     }
 
     Path state() {

@@ -166,7 +166,9 @@ public final class CfgTool {
         boolean local = access.linkStatus().localNodeId() == nodeId;
         List<String> addresses = new ArrayList<>();
         for (LinkStatus.Link link : access.nodeStatus(nodeId).links()) {
-            addresses.add(local ? link.localAddress() : link.remoteAddress());
+            String address = local ? link.localAddress() : link.remoteAddress();
+            // here the original prints no scope
+            addresses.add(address.replaceFirst("%.*", ""));
         }
         environment.out().println(String.join(" ", addresses));
         return 0;

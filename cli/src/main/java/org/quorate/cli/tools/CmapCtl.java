@@ -1,5 +1,6 @@
 package org.quorate.cli.tools;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -11,6 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.cli.fs.ByteNames;
+import org.quorate.cli.libqb.LibqbAccess;
 import org.quorate.cli.report.JsonDocument;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
@@ -18,19 +22,25 @@ import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
 
-/** corosync-cmapctl (spec 50 §16): listing, reading, setting and deleting, with {@code --json} besides. */
+/** corosync-cmapctl (spec 50 §16), with {@code --json} besides. */
 public final class CmapCtl {
-    private static final String LETTERS = "m:hgsdDqbJ";
+    private static final String LETTERS = "m:hgsdDqbJtTp:C:";
+    private static final String CLEAR = "stats.clear.";
+    private static final List<String> STATISTICS = List.of("knet", "totem", "ipc", "schedmiss", "all");
     private static final Pattern LEADING_INTEGER = Pattern.compile("\\s*([+-]?\\d+).*", Pattern.DOTALL);
 
     private final ToolEnvironment environment;
+    private final LibqbAccess.Connector libqb;
+    private String actionArgument = "";
     private CmapMap map = CmapMap.ICMAP;
     private char action = 'l';
     private boolean quiet;
     private boolean binary;
     private boolean json;
 
-    public CmapCtl(ToolEnvironment environment) {
+    /** @param libqb for tracking and for clearing statistics */
+    public CmapCtl(ToolEnvironment environment, LibqbAccess.Connector libqb) {
+        this.libqb = libqb;
         this.environment = environment;
     }
 
@@ -56,22 +66,35 @@ public final class CmapCtl {
                 case 'q' -> quiet = true;
                 case 'b' -> binary = true;
                 case 'J' -> json = true;
-                default -> action = option.letter();
+                default -> {
+                    action = option.letter();
+                    actionArgument = option.argument();
+                }
             }
         }
         if (action == 'h') {
             environment.out().print(HelpText.of("cmapctl"));
             return 0;
         }
+        if (action == 'C' && !STATISTICS.contains(actionArgument)) {
+            return complain("argument to -C should be 'knet', 'totem', 'ipc', 'schedmiss' or 'all'");
+        }
         List<String> operands = options.operands();
-        if (operands.isEmpty() && action != 'l') {
+        if (operands.isEmpty() && "lpC".indexOf(action) < 0) {
             return complain("Expected key after options");
         }
         if (action == 's' && operands.size() < 3) {
             return complain("At least 3 parameters are expected for set");
         }
-        try (ClusterAccess access = environment.connector().connect(ToolEnvironment.STATE_BUDGET)) {
-            return act(access, operands);
+        try {
+            return switch (action) {
+                case 't', 'T' -> track(operands);
+                case 'C' -> {
+                    clear(CLEAR + actionArgument, CmapValue.u32(1));
+                    yield 0;
+                }
+                default -> act(operands);
+            };
         } catch (ClusterAccessException unreachable) {
             return complain("Failed to initialize the cmap API. Error "
                     + unreachable.status().csName());
@@ -83,14 +106,62 @@ public final class CmapCtl {
         return 1;
     }
 
+    private int track(List<String> keys) throws ClusterAccessException {
+        try (LibqbAccess access = libqb.connect(ToolEnvironment.STATE_BUDGET)) {
+            return new CmapTracking(environment, this::print, !json).run(access, map, keys, action == 'T');
+        }
+    }
+
+    private void clear(String key, CmapValue value) throws ClusterAccessException {
+        try (LibqbAccess access = libqb.connect(ToolEnvironment.STATE_BUDGET)) {
+            access.map(CmapMap.STATS).set(key, value);
+        }
+    }
+
+    private int act(List<String> operands) throws ClusterAccessException {
+        try (ClusterAccess access = environment.connector().connect(ToolEnvironment.STATE_BUDGET)) {
+            return act(access, operands);
+        }
+    }
+
     private int act(ClusterAccess access, List<String> operands) throws ClusterAccessException {
         return switch (action) {
             case 'g' -> get(access, operands);
             case 's' -> set(access, operands.get(0), operands.get(1), operands.get(2));
+            case 'p' -> load(access);
             case 'd' -> delete(access, operands);
             case 'D' -> deletePrefixes(access, operands);
             default -> list(access, operands.isEmpty() ? List.of("") : operands);
         };
+    }
+
+    private int load(ClusterAccess access) throws ClusterAccessException {
+        try (BufferedReader lines = Files.newBufferedReader(ByteNames.path(actionArgument), SurrogateEscape.CHARSET)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (!line.isBlank() && apply(access, List.of(line.strip().split(" +"))) != 0) {
+                    return 1;
+                }
+            }
+        } catch (IOException unreadable) {
+            // no failure to the original
+            environment.err().println("Couldn't open file.: " + Keygen.reason(unreadable));
+        }
+        return 0;
+    }
+
+    /** One line of a file of settings. */
+    private int apply(ClusterAccess access, List<String> words) throws ClusterAccessException {
+        String key = words.getFirst();
+        if (key.startsWith("^^")) {
+            deletePrefixes(access, List.of(key.substring(2)));
+        } else if (key.startsWith("^")) {
+            delete(access, List.of(key.substring(1)));
+        } else if (!key.startsWith("#")) {
+            return words.size() < 3
+                    ? complain("Both type and value for key " + key + " are required")
+                    : set(access, key, words.get(1), words.get(2));
+        }
+        return 0;
     }
 
     private int list(ClusterAccess access, List<String> prefixes) throws ClusterAccessException {
@@ -105,9 +176,15 @@ public final class CmapCtl {
         return found ? 0 : 1;
     }
 
-    private int get(ClusterAccess access, List<String> keys) throws ClusterAccessException {
+    private int get(ClusterAccess access, List<String> keys) {
         for (String key : keys) {
-            CmapValue value = access.cmapGet(map, key);
+            CmapValue value;
+            try {
+                value = access.cmapGet(map, key);
+            } catch (ClusterAccessException refused) {
+                return complain(
+                        "Can't get key " + key + ". Error " + refused.status().csName());
+            }
             if (value == null) {
                 return complain("Can't get key " + key + ". Error CS_ERR_NOT_EXIST");
             }
@@ -165,8 +242,12 @@ public final class CmapCtl {
             return complain(text + " is not valid " + word + " type value");
         }
         try {
-            changeable();
-            access.cmapSet(key, value);
+            if (map == CmapMap.STATS && key.startsWith(CLEAR)) {
+                clear(key, value);
+            } else {
+                changeable();
+                access.cmapSet(key, value);
+            }
             return 0;
         } catch (ClusterAccessException refused) {
             return complain(

@@ -37,7 +37,7 @@ final class GetOpt {
                 operands.addAll(arguments.subList(i + 1, arguments.size()));
                 return;
             }
-            if (word.startsWith("--")) {
+            if (word.startsWith("--") && !longOptions.isEmpty()) {
                 i += longOption(program, letters, longOptions, word, next(arguments, i));
             } else if (word.length() > 1 && word.startsWith("-")) {
                 i += shortOptions(program, letters, word, next(arguments, i));

@@ -1,4 +1,4 @@
-/** The corosync tools by their own names, with their exact options, texts and exit statuses (spec 50 §13-§16). */
+/** The corosync tools by their own names, with their exact options, texts and exit statuses (spec 50 §13-§20). */
 @NullMarked
 package org.quorate.cli.tools;
 

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.StatusCode;
+import org.quorate.cli.libqb.GroupEntry;
+import org.quorate.cli.libqb.LibqbAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 
 /**
@@ -35,7 +37,7 @@ final class RecordedToolsTest {
     private static final Pattern DATE = Pattern.compile("(?m)^Date: +(.*)$");
     private static final DateTimeFormatter CTIME = DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss yyyy", Locale.ROOT);
 
-    /** Not of these tools' present scope: trackings, settings from a file, clearing of statistics, dumps of a whole daemon. */
+    /** What takes a daemon or files, and is left to the module interop: trackings, settings from a file, clearing of statistics, dumps of a whole daemon. */
     private static final Set<String> OUT_OF_SCOPE = Set.of(
             "cmap-all",
             "cmap-all-b",
@@ -43,9 +45,7 @@ final class RecordedToolsTest {
             "cmap-stats-after-clear",
             "cmap-stats-set-clear",
             "cmap-stats-T",
-            "cmap-C-bad",
             "cmap-C-all",
-            "cmap-p-nofile",
             "cmap-t-q",
             "cmap-s-bin",
             "cmap-p",
@@ -63,6 +63,10 @@ final class RecordedToolsTest {
             "cmap-members",
             "cmap-members-node3",
             "q-m");
+
+    private static final LibqbAccess.Connector NO_DAEMON = budget -> {
+        throw new ClusterAccessException(StatusCode.LIBRARY, "no daemon");
+    };
 
     /** One answer of a tool. */
     private record Outcome(String stdout, String stderr, int exit) {}
@@ -93,9 +97,10 @@ final class RecordedToolsTest {
             RecordedCluster cluster = file.equals("tools-no-daemon") ? null : cluster(clusters, file, name, node);
             Outcome expected = new Outcome(
                     recorded.get("stdout").asText(),
-                    recorded.get("stderr").asText(),
+                    // the debug lines are those of libqb
+                    recorded.get("stderr").asText().replaceAll("\\[debug].*\n", ""),
                     recorded.get("exit").asInt());
-            assertThat(run(program, arguments(recorded), cluster, time(expected.stdout())))
+            assertThat(run(name, program, arguments(recorded), cluster, time(expected.stdout())))
                     .as("%s %s %s", file, name, recorded.get("cmd"))
                     .isEqualTo(expected);
             compared.add(name);
@@ -103,9 +108,25 @@ final class RecordedToolsTest {
         assertThat(compared).hasSizeGreaterThanOrEqualTo(least);
     }
 
+    private static List<GroupEntry> groups(String name, boolean namesOnly) {
+        List<String> first = List.of("10.20.0.1", "10.20.1.1");
+        List<String> second = List.of("10.20.0.2", "10.20.1.2");
+        List<GroupEntry> all = List.of(
+                new GroupEntry("pve_dcdb_v1\0", 7204, 2, second),
+                new GroupEntry("a\\b\1\n\177zé", 7199, 1, first),
+                new GroupEntry("pve_dcdb_v1", 7199, 1, first),
+                new GroupEntry("pve_kvstore_v1", 7199, 1, first),
+                new GroupEntry("pve_kvstore_v1", 7204, 2, second));
+        return name.startsWith("cpg-groups") ? all.subList(0, namesOnly ? 4 : 5) : List.of();
+    }
+
     private static boolean isOurs(String program) {
         return switch (program) {
-            case "corosync-quorumtool", "corosync-cfgtool", "corosync-cmapctl" -> true;
+            case "corosync-quorumtool",
+                    "corosync-cfgtool",
+                    "corosync-cmapctl",
+                    "corosync-cpgtool",
+                    "corosync-notifyd" -> true;
             default -> false;
         };
     }
@@ -142,7 +163,7 @@ final class RecordedToolsTest {
     }
 
     private static Outcome run(
-            String program, List<String> arguments, @Nullable RecordedCluster cluster, ZonedDateTime now) {
+            String name, String program, List<String> arguments, @Nullable RecordedCluster cluster, ZonedDateTime now) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         ToolEnvironment environment = new ToolEnvironment(
@@ -159,7 +180,13 @@ final class RecordedToolsTest {
         int exit = switch (program) {
             case "corosync-quorumtool" -> new QuorumTool(environment).run(arguments);
             case "corosync-cfgtool" -> new CfgTool(environment).run(arguments);
-            default -> new CmapCtl(environment).run(arguments);
+            case "corosync-cpgtool" ->
+                (cluster == null
+                                ? CpgTool.of(environment, NO_DAEMON)
+                                : new CpgTool(environment, namesOnly -> groups(name, namesOnly)))
+                        .run(arguments);
+            case "corosync-notifyd" -> new Notifyd(environment, NO_DAEMON).run(arguments);
+            default -> new CmapCtl(environment, NO_DAEMON).run(arguments);
         };
         return new Outcome(out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8), exit);
     }
