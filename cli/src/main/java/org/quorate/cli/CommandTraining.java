@@ -1,0 +1,55 @@
+package org.quorate.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.cli.tools.CfgTool;
+import org.quorate.cli.tools.CmapCtl;
+import org.quorate.cli.tools.QuorumTool;
+import org.quorate.cli.tools.ToolEnvironment;
+
+/**
+ * Runs the common commands in one process, for Java to record the archive that they start from. None of them changes anything. Without a
+ * daemon the archive lacks what reads answers, so commands start slower.
+ */
+public final class CommandTraining {
+    private static final List<String> TOOLS = List.of(
+            "quorumtool -s",
+            "quorumtool -l -i",
+            "cfgtool -s",
+            "cfgtool -n",
+            "cmapctl",
+            "cmapctl -g totem.version",
+            "cmapctl -m stats",
+            "cpgtool",
+            "cpgtool -n");
+    private static final List<String> OTHERS =
+            List.of("status", "status --json", "links", "links --json", "status --help", "version");
+
+    private CommandTraining() {}
+
+    /**
+     * @param arguments {@code --socket}, {@code --node} or {@code --dir}, none for the machine's daemon; {@code --tools} for an archive of
+     *     the compatible tools alone, since every start loads all classes of its archive
+     */
+    public static void main(String[] arguments) throws CommandFailure {
+        Main.prepareProcess();
+        List<String> options = new ArrayList<>(List.of(OriginalWords.of(arguments)));
+        List<String> commands = new ArrayList<>(TOOLS);
+        if (!options.remove("--tools")) {
+            commands.addAll(OTHERS);
+        }
+        for (String command : commands) {
+            List<String> words = new ArrayList<>(List.of(command.split(" ")));
+            words.addAll(options);
+            Main.execute(words.toArray(String[]::new));
+        }
+        // the way that tools take to corosync, whichever daemon this is
+        Target target = new Target();
+        target.takeOptions(options);
+        ToolEnvironment libqb = Target.environmentOf(target::connectLibqb);
+        new QuorumTool(libqb).run(List.of("-s"));
+        new CfgTool(libqb).run(List.of("-s"));
+        new CmapCtl(libqb, target::connectLibqb).run(List.of());
+        System.out.flush();
+    }
+}
