@@ -1,5 +1,5 @@
 # Sourced by quorate: builds dist/ from the sources, and leaves archives of loaded classes there, which halve the start of each program.
-# Expects $root, $sources, $packaged, $dist, $self, $JAVA_HOME, $daemon_java_options, $cli_native_access and fail.
+# Expects $root, $sources, $packaged, $dist, $self, $JAVA_HOME, $daemon_java_options, $cli_java_options and fail.
 
 # Builds if the sources are newer than the last build, or in any case with "force".
 build() {
@@ -68,7 +68,7 @@ say_progress() {
 make_archives() {
     rm -f "$dist"/*.aot
     printf '%s\n' "$JAVA_HOME $dist" >"$dist/.archives"
-    archive_commands
+    archive_commands cli.aot --socket "$dist/none" >/dev/null 2>&1 9>&- &
     # Apart from the machine: they meet none of its daemons, nor those of another build, and what they mount is seen by nobody. Without the
     # right to be, there are no archives.
     if [ "$(id -u)" = 0 ]; then
@@ -80,12 +80,14 @@ make_archives() {
     nice -n 19 unshare $user --net --mount "$self" train >"$dist/training.log" 2>&1 </dev/null 9>&- &
 }
 
+# Records the archive $1 of the commands; the rest are arguments of CommandTraining.
 archive_commands() {
-    (
-        nice -n 19 "$JAVA_HOME/bin/java" -XX:AOTCacheOutput="$dist/cli.aot.new" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m \
-            "$cli_native_access" -p "$dist/lib" -m org.quorate.cli/org.quorate.cli.Main status --socket "$dist/none" --json || :
-        mv -f "$dist/cli.aot.new" "$dist/cli.aot"
-    ) >/dev/null 2>&1 </dev/null 9>&- &
+    made=$dist/$1
+    shift
+    # shellcheck disable=SC2086 # several words
+    nice -n 19 "$JAVA_HOME/bin/java" -XX:AOTCacheOutput="$made.$$" $cli_java_options -Xmx256m \
+        -p "$dist/lib" -m org.quorate.cli/org.quorate.cli.CommandTraining "$@" >/dev/null 2>&1 </dev/null 9>&- || :
+    [ ! -e "$made.$$" ] || mv -f "$made.$$" "$made"
 }
 
 # Starts node $1 of the ring that trains the daemon's archive; further arguments are options of Java.
@@ -141,8 +143,7 @@ train() {
     training=$dist/training
     rm -rf "$training"
     mkdir -p "$training/files"
-    [ -z "$packaged" ] || archive_commands
-    train_files
+    train_files &
     train_daemon
     wait
     rm -rf "$training"
@@ -187,6 +188,11 @@ train_daemon() {
     peer=$!
     timeout 120 "${QUORATE_JDK:-$JAVA_HOME}/bin/java" --enable-native-access=org.quorate.posix -p "$dist/lib" --add-modules org.quorate.daemon \
         "$sources/bin/Training.java" "$training/1/socket" || kill "$recorded"
+    if [ -n "$packaged" ]; then
+        # with a daemon that answers; the tools apart, for a start loads all classes of its archive
+        archive_commands tools.aot --tools --socket "$training/2/socket"
+        archive_commands cli.aot --socket "$training/2/socket"
+    fi
     wait "$recorded" && mv -f "$dist/daemon.aot.new" "$dist/daemon.aot"
     kill "$peer"
 }

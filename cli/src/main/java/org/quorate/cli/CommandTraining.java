@@ -2,6 +2,7 @@ package org.quorate.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.cli.pvecm.Pvecm;
 import org.quorate.cli.tools.CfgTool;
 import org.quorate.cli.tools.CmapCtl;
 import org.quorate.cli.tools.QuorumTool;
@@ -37,6 +38,7 @@ public final class CommandTraining {
         List<String> commands = new ArrayList<>(TOOLS);
         if (!options.remove("--tools")) {
             commands.addAll(OTHERS);
+            int _ = new Pvecm(Main::execute).run(List.of("help", "status"));
         }
         for (String command : commands) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));

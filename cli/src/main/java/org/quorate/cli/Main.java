@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Properties;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.cli.fs.ByteNames;
+import org.quorate.cli.pvecm.PvecmHelp;
 import org.quorate.cli.tools.Blackbox;
 import org.quorate.cli.tools.CfgTool;
 import org.quorate.cli.tools.CmapCtl;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Command;
             "              also as symlinks corosync-quorumtool ...",
             "  daemon      run the cluster daemon; options of corosync, 'quorate daemon --help'",
             "  pmxcfs      run the cluster file system; options of pmxcfs, 'quorate pmxcfs --help'",
+            "  pvecm       make and change a cluster of real machines, 'quorate pvecm --help'",
             "",
             "First steps: quorate up, quorate status, quorate kill 3, quorate down",
             "What happens if: quorate simulate --config /etc/corosync/corosync.conf --scenario FILE"
@@ -64,7 +66,7 @@ import picocli.CommandLine.Command;
             HelpCommand.class
         })
 public final class Main implements Runnable {
-    /** What has a command line of its own; the last four are the launcher's. */
+    /** What has a command line of its own; from daemon on they are the launcher's. */
     static final List<String> TOOLS = List.of(
             "quorumtool",
             "cfgtool",
@@ -76,6 +78,9 @@ public final class Main implements Runnable {
             "version",
             "daemon",
             "pmxcfs",
+            "pvecm",
+            "api",
+            "package",
             "build",
             "train");
 
@@ -147,7 +152,11 @@ public final class Main implements Runnable {
                 System.out.print(Notifyd.usage());
                 yield ExitCode.OK;
             }
-            case "version", "build", "train" -> {
+            case "pvecm" -> {
+                System.out.print(PvecmHelp.all());
+                yield ExitCode.OK;
+            }
+            case "version", "api", "package", "build", "train" -> {
                 System.out.println("Usage: quorate " + name);
                 yield ExitCode.OK;
             }

@@ -8,7 +8,7 @@ public final class PvecmMain {
     private PvecmMain() {}
 
     public static void main(String[] arguments) {
-        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        Main.prepareProcess();
         System.exit(new Pvecm(Main::execute).run(List.of(arguments)));
     }
 }

@@ -1,7 +1,5 @@
 package org.quorate.client.connection;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 

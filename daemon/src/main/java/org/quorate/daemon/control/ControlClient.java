@@ -1,8 +1,6 @@
 package org.quorate.daemon.control;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,7 +34,6 @@ public final class ControlClient implements ClusterAccess {
     /** Longest line from a daemon: a listing of a large map. */
     private static final int MAX_LINE_BYTES = 1 << 24;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private final Path socket;
@@ -275,7 +272,7 @@ public final class ControlClient implements ClusterAccess {
 
     /** Requests are far smaller than a socket's buffer and few are under way: this does not block on a stopped daemon. */
     private synchronized void write(ObjectNode request) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap((request + "\n").getBytes(StandardCharsets.UTF_8));
+        ByteBuffer bytes = ByteBuffer.wrap(JsonLine.of(request).getBytes(StandardCharsets.UTF_8));
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
@@ -323,8 +320,8 @@ public final class ControlClient implements ClusterAccess {
         }
     }
 
-    private void receive(String line) throws JsonProcessingException {
-        if (!(MAPPER.readTree(line) instanceof ObjectNode json)) {
+    private void receive(String line) throws IOException {
+        if (!(JsonLine.parse(line) instanceof ObjectNode json)) {
             throw new IllegalArgumentException("a line is no JSON object");
         }
         if (json.has("event")) {
