@@ -1,0 +1,92 @@
+package org.quorate.interop;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Bare machines with two networks between them. Each finds the package of this build as {@code /media/quorate.deb}. */
+final class MachineRoom implements AutoCloseable {
+    private static final int BUILD_SECONDS = 1200;
+
+    private static @Nullable Path built;
+
+    private final Network network = Network.withLinks(2);
+    private final Path directory;
+    private final List<BootedMachine> machines = new ArrayList<>();
+
+    MachineRoom(int count) throws IOException {
+        Path image = Path.of(script("src/main/sh/make-image").strip());
+        directory = Files.createTempDirectory(image.getParent(), "room");
+        Files.copy(
+                debianPackage(),
+                Files.createDirectory(directory.resolve("media")).resolve("quorate.deb"));
+        for (int number = 1; number <= count; number++) {
+            machines.add(new BootedMachine(image, directory.resolve("m" + number), network.addNamespace(number)));
+            machines.getLast().powerOn();
+        }
+        machines.forEach(BootedMachine::awaitBoot);
+    }
+
+    /** Of the jars that this build has made, once; {@code -Dinterop.package} names another. */
+    static synchronized Path debianPackage() {
+        if (built == null) {
+            String named = System.getProperty("interop.package");
+            built = Path.of(
+                    named != null
+                            ? named
+                            : script("../packaging/make", "../cli/target/dist/lib", "target/package")
+                                    .lines()
+                                    .findFirst()
+                                    .orElseThrow());
+        }
+        return built;
+    }
+
+    private static String script(String... words) {
+        Command.Outcome outcome = Command.of(words).run(BUILD_SECONDS);
+        if (!outcome.succeeded()) {
+            throw new IllegalStateException(words[0] + " has failed: " + outcome.stderr());
+        }
+        return outcome.stdout();
+    }
+
+    /** From 1. */
+    BootedMachine machine(int number) {
+        return machines.get(number - 1);
+    }
+
+    List<BootedMachine> all() {
+        return List.copyOf(machines);
+    }
+
+    /** On all at once. */
+    static void inParallel(List<BootedMachine> some, Consumer<BootedMachine> work) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            some.stream()
+                    .map(machine -> CompletableFuture.runAsync(() -> work.accept(machine), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    static void install(BootedMachine machine) {
+        machine.output(
+                "echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get install -y /media/quorate.deb");
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (BootedMachine machine : machines) {
+            machine.close();
+        }
+        network.close();
+        Command.of("rm", "-rf", "--one-file-system", directory.toString()).output();
+    }
+}

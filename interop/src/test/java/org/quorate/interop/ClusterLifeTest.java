@@ -1,0 +1,202 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The rarer days of a cluster. */
+@Tag("soak")
+class ClusterLifeTest extends MachineStory {
+    private static final String PASSWORD = "--data-urlencode 'password=" + BootedMachine.PASSWORD + "'";
+
+    @Test
+    @Order(1)
+    void aJoinThatIsEndedAtAnyStepIsTakenBack() {
+        MachineRoom.inParallel(room.all(), MachineRoom::install);
+        task(one, "/cluster/config -d clustername=lab");
+        for (String step : List.of(
+                "Login succeeded",
+                "Request addition",
+                "stopping pve-cluster",
+                "link 1 to pvhp1",
+                "waiting for quorum")) {
+            assertTakenBack(
+                    two,
+                    () -> assertThat(refused(two, signalled(add(two), step, "KILL")))
+                            .contains(step));
+        }
+        assertRefused(two, signalled(add(two), "link 1 to pvhp1", "INT"), "this node is as it was");
+        one.network().setMtu(1, 1400);
+        assertRefused(two, add(two), "link 1 to pvhp1: 1500 bytes, the MTU here, do not arrive");
+        one.network().setMtu(1, 1500);
+    }
+
+    @Test
+    @Order(2)
+    void twoJoinAtOnceAndOneThatIsKilledAsAMemberIsFinished() {
+        MachineRoom.inParallel(
+                List.of(two, three),
+                machine -> assertThat(machine.run(
+                                        machine.equals(two) ? add(two) : signalled(add(three), "gets its vote", "KILL"))
+                                .stdout())
+                        .contains("gets its vote"));
+        three.await("! test -e /var/lib/pve-cluster/join.json");
+        assertOneCluster(one, two, three);
+    }
+
+    @Test
+    @Order(3)
+    void linksAndAddressesChangeUnderOneRing() {
+        String ring = "corosync-quorumtool -s | grep 'Ring ID'";
+        String before = one.output(ring);
+        one.output("pvecm address remove 1");
+        assertThat(refused(one, "pvecm address remove 0")).contains("the only one");
+        assertThat(refused(one, "pvecm address change 0 pvhp2=10.77.0.22"))
+                .contains("pvhp1 does not reach pvhp2", "taken away again");
+        two.output("ip address add 10.77.0.22/24 dev eth0");
+        one.output("pvecm address change 0 pvhp2=10.77.0.22 && corosync-cfgtool -n | grep 10.77.0.22");
+        one.output("pvecm address add 1 pvhp1=10.77.1.1 pvhp2=10.77.1.2 pvhp3=10.77.1.3");
+        assertThat(one.output(ring)).isEqualTo(before);
+    }
+
+    @Test
+    @Order(4)
+    void aNodeGetsAnotherNameWithItsGuests() {
+        two.output("echo 'name: web' >/etc/pve/qemu-server/100.conf");
+        assertThat(refused(two, "pvecm rename second")).contains("/etc/hosts");
+        two.output(
+                "echo '10.77.0.2 second' >>/etc/hosts; pvecm rename second && test -e /etc/pve/qemu-server/100.conf");
+        assertOneCluster(one, two, three);
+        assertThat(one.output("pvecm nodes; ls /etc/pve/nodes; cat /etc/pve/priv/authorized_keys"))
+                .contains("second")
+                .doesNotContain("pvhp2");
+    }
+
+    @Test
+    @Order(5)
+    void anEmptyKeyOfTheAuthorityIsNamedAndMadeAnew() {
+        assertThat(one.output(": >/etc/pve/priv/pve-root-ca.key; pvecm updatecerts 2>&1"))
+                .contains("pve-root-ca.key is empty or damaged");
+        two.output(
+                "pvecm updatecerts && openssl verify -CAfile /etc/pve/pve-root-ca.pem /etc/pve/nodes/{pvhp1,second}/pve-ssl.pem");
+    }
+
+    @Test
+    @Order(6)
+    void aMachineInstalledAnewTakesItsOldPlace() throws IOException {
+        String oldKey = three.output("echo 'name: mail' >/etc/pve/lxc/200.conf; cut -d' ' -f2 /root/.ssh/id_rsa.pub")
+                .strip();
+        three.close();
+        three.powerOn();
+        three.awaitBoot();
+        MachineRoom.install(three);
+        two.output("systemctl stop corosync");
+        one.await("! corosync-quorumtool -s");
+        assertRefused(three, add(three), "pvhp1 has no quorum");
+        two.output("systemctl start corosync");
+        one.await("touch /etc/pve/word");
+        three.output(typed(BootedMachine.PASSWORD) + "pvecm replace 10.77.0.1 && test -e /etc/pve/lxc/200.conf");
+        assertOneCluster(one, two, three);
+        assertThat(one.output("cat /etc/pve/priv/authorized_keys")).doesNotContain(oldKey);
+    }
+
+    @Test
+    @Order(7)
+    void aNodeLeavesAndJoinsBySshWithDebiansCorosyncOnEitherSide() {
+        three.output("rm /etc/pve/lxc/200.conf; pvecm leave --yes");
+        assertOneCluster(one, two);
+        for (BootedMachine machine : List.of(one, three)) {
+            machine.output(
+                    "dpkg-deb -x /var/cache/apt/archives/corosync_*.deb /opt/debian; mkdir /etc/systemd/system/corosync.service.d;"
+                            + "printf '[Service]\\nWatchdogSec=0\\nExecStart=\\nExecStart=/opt/debian/usr/sbin/corosync -f\\n' >/etc/systemd/system/corosync.service.d/debian.conf;"
+                            + "systemctl daemon-reload; systemctl try-restart corosync");
+        }
+        assertOneCluster(one, two);
+        three.output("ssh-keyscan 10.77.0.1 >>/root/.ssh/known_hosts; printf '#!/bin/sh\\necho \"%s\"\\n' '"
+                + BootedMachine.PASSWORD + "' >/root/say; chmod +x /root/say;"
+                + "SSH_ASKPASS=/root/say SSH_ASKPASS_REQUIRE=force pvecm add 10.77.0.1 --use_ssh" + links(three));
+        assertOneCluster(one, two, three);
+        two.output("rm /etc/pve/qemu-server/100.conf; pvecm leave --yes; " + add(two));
+        assertOneCluster(one, two, three);
+    }
+
+    @Test
+    @Order(8)
+    void servicesComeBackAfterACrashAndBeforeTheirAddresses() {
+        two.output("systemctl kill -s KILL corosync pve-cluster");
+        assertOneCluster(one, two, three);
+        two.output(
+                "systemctl stop corosync; ip -4 address flush eth0; ip -4 address flush eth1; systemctl start corosync;"
+                        + "ip address add 10.77.0.2/24 dev eth0; ip address add 10.77.1.2/24 dev eth1");
+        assertOneCluster(one, two, three);
+    }
+
+    @Test
+    @Order(9)
+    void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() {
+        three.pullThePlug();
+        one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
+        // that service would give the lock back
+        refused(one, "systemctl stop quorate-api; " + signalled("pvecm delnode pvhp3", "Killing", "KILL"));
+        assertThat(one.output("test -d /etc/pve/priv/lock/file-corosync_conf && pvecm delnode pvhp3 2>&1"))
+                .doesNotContain("trying to acquire");
+        assertOneCluster(one, two);
+    }
+
+    @Test
+    @Order(10)
+    void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
+        one.output("systemctl start quorate-api");
+        three.powerOn();
+        three.awaitBoot();
+        three.output("pvecm leave --yes; systemctl stop quorate-api");
+        refused(three, signalled(add(three), "link 1 to pvhp1", "KILL"));
+        three.pullThePlug();
+        one.output("grep pvhp3 /etc/pve/corosync.conf && while grep -q pvhp3 /etc/pve/corosync.conf; do sleep 2; done");
+        three.powerOn();
+        three.awaitBoot();
+        three.await("! test -e /var/lib/pve-cluster/join.json");
+        task(
+                three,
+                "/cluster/config/join -d hostname=10.77.0.1 " + PASSWORD + " -d fingerprint="
+                        + one.output(
+                                        "openssl x509 -noout -sha256 -fingerprint -in /etc/pve/local/pve-ssl.pem | cut -d= -f2")
+                                .strip());
+        assertOneCluster(one, two, three);
+    }
+
+    @Test
+    @Order(11)
+    void thePackageIsInstalledAgainWhileAnotherNodeWrites() {
+        for (int number = 1; number <= 3; number++) {
+            BootedMachine writer = room.machine(number % 3 + 1);
+            writer.output(
+                    "systemd-run -u writer sh -ec 'for i in $(seq 9999); do echo $i >>/etc/pve/count; sleep 0.05; done'");
+            room.machine(number).output("rm -rf /etc/systemd/system/corosync.service.d; dpkg -i /media/quorate.deb");
+            assertOneCluster(one, two, three);
+            writer.output("systemctl is-active writer && systemctl stop writer");
+            room.machine(number)
+                    .await(
+                            "test -s /etc/pve/count && seq $(tail -n 1 /etc/pve/count) | cmp - /etc/pve/count && rm /etc/pve/count");
+        }
+    }
+
+    /** Asks the machine's own port 8006, and waits for the task. */
+    private static void task(BootedMachine machine, String request) {
+        String api = "curl -fsk https://127.0.0.1:8006/api2/json";
+        // anew each time, for a join brings the cluster's key
+        String login = "read t c < <(" + api + "/access/ticket -d username=root@pam " + PASSWORD
+                + " | cut -d'\"' -f10,14 --output-delimiter=' ') && " + api;
+        String proof = " -b PVEAuthCookie=$t -H \"CSRFPreventionToken: $c\"";
+        machine.await(login + "/version" + proof);
+        String task = "/nodes/" + machine + "/tasks/"
+                + machine.output(login + request + links(machine).replaceAll("--(link.) ", "-d $1=") + proof)
+                        .split("\"")[3];
+        machine.await(login + task + "/status" + proof + " | grep stopped");
+        assertThat(machine.output(login + task + "/log" + proof)).contains("TASK OK");
+    }
+}

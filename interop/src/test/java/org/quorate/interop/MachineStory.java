@@ -1,0 +1,127 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests that follow each other on three machines with systemd. After one has failed, the rest is skipped. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init") // set before all tests
+abstract class MachineStory extends InteropTest {
+    MachineRoom room;
+    BootedMachine one;
+    BootedMachine two;
+    BootedMachine three;
+    private boolean hasFailed;
+    private long beganNanos;
+
+    @RegisterExtension
+    final AfterTestExecutionCallback afterStep = context -> {
+        hasFailed |= context.getExecutionException().isPresent();
+        note(context.getDisplayName() + ' '
+                + Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds() + " s" + (hasFailed ? ", failed" : ""));
+    };
+
+    @BeforeAll
+    void boot() throws IOException {
+        requireMount();
+        requireProgram("systemd-nspawn");
+        requireProgram("debootstrap");
+        room = new MachineRoom(3);
+        one = room.machine(1);
+        two = room.machine(2);
+        three = room.machine(3);
+    }
+
+    @BeforeEach
+    void goOnIfAllIsWell() {
+        assumeTrue(!hasFailed, "an earlier step has failed");
+        beganNanos = System.nanoTime();
+    }
+
+    @AfterAll
+    void switchOff() throws IOException {
+        if (room != null) {
+            room.close();
+        }
+    }
+
+    static String links(BootedMachine machine) {
+        return " --link0 " + machine.address(0) + " --link1 " + machine.address(1);
+    }
+
+    /** The line by which a machine joins the first, with the answers that an operator types. */
+    String add(BootedMachine joiner) {
+        return typed(BootedMachine.PASSWORD) + "pvecm add " + one.address(0) + links(joiner);
+    }
+
+    static String typed(String password) {
+        return "printf '%s\\nyes\\n' '" + password + "' | ";
+    }
+
+    /** All it prints, which has to be a failure. */
+    static String refused(BootedMachine machine, String line) {
+        Command.Outcome outcome = machine.run(line);
+        assertThat(outcome.exit()).as("%s# %s%n%s", machine, line, outcome).isPositive();
+        assertThat(outcome.stderr()).doesNotContain("\tat ", "internal error");
+        return outcome.stdout() + outcome.stderr();
+    }
+
+    /** They are all there is, have one vote each, run with the file that is written, and share what one writes. */
+    static void assertOneCluster(BootedMachine... members) {
+        String word = UUID.randomUUID().toString();
+        for (BootedMachine member : members) {
+            member.await("corosync-quorumtool -s | grep -cE '^(Nodes|Expected votes|Total votes): +" + members.length
+                    + "$' | grep -qx 3");
+        }
+        members[0].await("echo " + word + " >/etc/pve/word");
+        for (BootedMachine member : members) {
+            member.await(
+                    "grep -q " + word
+                            + " /etc/pve/word && cmp /etc/pve/corosync.conf /etc/corosync/corosync.conf && systemctl is-active corosync"
+                            + " && grep -qx \"  config_version: $(corosync-cmapctl -g totem.config_version | cut -d' ' -f4)\" /etc/pve/corosync.conf");
+        }
+    }
+
+    /** Runs a join that fails: both sides are as before, and the first machine has never lost its quorum. */
+    void assertTakenBack(BootedMachine joiner, Runnable attempt) {
+        String cluster =
+                "grep -v config_version /etc/pve/corosync.conf; ls /etc/pve/nodes; journalctl -u corosync | grep -c non-primary; true";
+        String own =
+                "ls /etc/corosync; sha256sum /etc/pve/pve-root-ca.pem /etc/ssh/sshd_config; systemctl is-active corosync pve-cluster";
+        joiner.await("test -e /etc/pve/local/pve-ssl.pem");
+        String before = one.output(cluster) + joiner.output(own);
+        attempt.run();
+        joiner.await("! ls /var/lib/pve-cluster | grep -E 'join|former'");
+        one.await("! test -e /etc/pve/priv/joining");
+        assertThat(one.output(cluster) + joiner.output(own)).isEqualTo(before);
+    }
+
+    void assertRefused(BootedMachine joiner, String line, String cause) {
+        assertTakenBack(joiner, () -> {
+            long start = System.nanoTime();
+            assertThat(refused(joiner, line)).contains(cause);
+            note("  '" + cause + "', and all taken back, after "
+                    + Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
+        });
+    }
+
+    /** The line, sent a signal when it has printed these words. */
+    static String signalled(String line, String words, String signal) {
+        return "set -m; : >/tmp/join; " + line + " >/tmp/join 2>&1 & until grep -q '" + words
+                + "' /tmp/join || ! kill -0 $!; do sleep 0.02; done; kill -" + signal
+                + " $!; wait $!; status=$?; cat /tmp/join; exit $status";
+    }
+}

@@ -1,0 +1,56 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A command of the original's pvecm with what it printed, moved to the addresses of the machines here. */
+record RecordedCommand(int machine, String line, String stdout, String stderr, int exit) {
+    static List<RecordedCommand> of(String file) throws IOException {
+        String text = Files.readString(Path.of("src/test/resources/pvecm", file))
+                .replace("10.70.0.", "10.77.0.")
+                .replace("10.71.0.", "10.77.1.");
+        return Pattern.compile("(?ms)^\\[pvhp(\\d)]# ([^\n]*)\n(.*?)^rc=(\\d+)")
+                .matcher(text)
+                .results()
+                .map(step -> new RecordedCommand(
+                        Integer.parseInt(step.group(1)),
+                        step.group(2),
+                        stream(step.group(3), "1| "),
+                        stream(step.group(3), "2| "),
+                        Integer.parseInt(step.group(4))))
+                .toList();
+    }
+
+    private static String stream(String lines, String mark) {
+        return lines.lines()
+                .filter(line -> line.startsWith(mark))
+                .map(line -> line.substring(mark.length()) + '\n')
+                .collect(Collectors.joining());
+    }
+
+    /** @param prefix of the line, such as a variable */
+    void replay(MachineRoom room, String prefix) {
+        Command.Outcome now = room.machine(machine).run(prefix + line);
+        assertThat(now.stderr()).as(line).isEqualTo(stderr);
+        assertThat(steady(now.stdout())).as(line).isEqualTo(steady(stdout));
+        assertThat(now.exit()).as(line).isEqualTo(exit);
+    }
+
+    /** Without times, ring ids and what is random; of a listing the modes, owners and names. */
+    private String steady(String text) {
+        if (line.startsWith("find")) {
+            return text.lines()
+                    .map(entry -> entry.replaceFirst("^ *\\d+ +\\d+ (\\S+) +\\d+ (\\S+) +(\\S+) [^/]*", "$1 $2 $3 "))
+                    .sorted()
+                    .collect(Collectors.joining("\n"));
+        }
+        return text.replaceAll(
+                "(?m)^ *(Date:|Ring ID:|Not Before|Not After|(\\p{XDigit}{2}:)+).*\n|OU = [0-9a-f-]{36}|AAAA\\S+", "");
+    }
+}

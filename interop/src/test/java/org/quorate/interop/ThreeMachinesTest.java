@@ -1,0 +1,216 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** From three bare machines to a cluster, and what its first days bring. */
+class ThreeMachinesTest extends MachineStory {
+    private static final String CLASSIC = "PVECM_CLASSIC=1 ";
+
+    @Test
+    @Order(1)
+    void thePackageInstallsWhereNoJavaIs() throws IOException {
+        assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(80_000_000);
+        three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
+        MachineRoom.inParallel(room.all(), MachineRoom::install);
+        assertThat(refused(three, "pvecm create lab"))
+                .contains("In line 2 of /etc/hosts replace 127.0.1.1 by this machine's address, such as 10.77.0.3");
+        three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; systemctl enable --now pve-cluster");
+
+        one.output(
+                "! command -v java && grep -q pmxcfs.aot /proc/$(pidof pmxcfs)/maps && zgrep -q invite /usr/share/man/man8/pvecm.8.gz");
+        one.output(
+                "systemd-analyze security --threshold=30 corosync && systemd-analyze security --threshold=45 pve-cluster");
+        assertThat(one.output("corosync -v")).startsWith("Corosync Cluster Engine, version '3.1.7'");
+        assertThat(
+                        one.output(
+                                ". /usr/share/bash-completion/completions/pvecm; COMP_WORDS=(pvecm add --inv) COMP_CWORD=2; _pvecm; echo $COMPREPLY;"
+                                        + "fish -c 'complete -C \"quorate fs bac\"'; zsh -c 'compadd() { echo $2; }; words=(pvecm address x); CURRENT=3; autoload _pvecm; _pvecm'"))
+                .isEqualTo("--invite\nbackup\nadd\n");
+        assertThat(refused(one, "setpriv --reuid nobody pvecm status")).isEqualTo("please run as root\n");
+    }
+
+    @Test
+    @Order(2)
+    void aMachineAloneAnswersAsRecorded() throws IOException {
+        assertThat(RecordedCommand.of("cli-standalone.txt"))
+                .hasSize(32)
+                .allSatisfy(command -> command.replay(room, ""));
+    }
+
+    @Test
+    @Order(3)
+    void theOriginalsWayIsAsRecorded() throws IOException {
+        List<RecordedCommand> create = RecordedCommand.of("live-create.txt");
+        assertInTheManual(one.output(create.getFirst().line()));
+        String compared =
+                "pvecm (status|nodes|addnode|delnode|qdevice remove).*|pvecm create \\w+|cmp .*|find .*|openssl x509 .*|cat .*(corosync.conf|known_hosts|cron)";
+        create.stream()
+                .filter(command -> command.line().matches(compared))
+                .forEach(command -> command.replay(room, ""));
+
+        List<RecordedCommand> join = RecordedCommand.of("live-join.txt");
+        join.stream().takeWhile(command -> command.exit() != 0).forEach(command -> command.replay(room, ""));
+        two.output(add(two) + " --classic");
+        // from the joiner's first look to where the recorded run stops a node
+        join.stream()
+                .dropWhile(command -> command.machine() != 2)
+                .takeWhile(command -> !command.line().contains("--force"))
+                .filter(command -> command.line().matches(compared))
+                .forEach(command -> command.replay(room, CLASSIC));
+    }
+
+    @Test
+    @Order(4)
+    void aRemovedNodeKeepsNoKeysIsToldWhyAndIsCleanedByOneCommand() {
+        two.output(
+                "echo 'name: web' >/etc/pve/qemu-server/100.conf; mv /etc/pve/qemu-server/100.conf /etc/pve/nodes/pvhp1/qemu-server/");
+        one.output(
+                "pvecm delnode pvhp2; ! grep pvhp2 /etc/pve/priv/authorized_keys /root/.ssh/authorized_keys2 && ! test -e /etc/pve/nodes/pvhp2 && ls -d /etc/pve/priv/removed-nodes/pvhp2-*");
+        assertOneCluster(one);
+        assertThat(refused(two, "systemctl restart corosync; pvecm status"))
+                .contains("node 'pvhp2' has been removed from cluster 'testcluster'");
+        assertThat(refused(two, add(two))).contains("'pvecm leave'", "/etc/pve/nodes/pvhp1/qemu-server/100.conf");
+        assertThat(two.output("pvecm leave --yes >&2; ls /etc/corosync /etc/pve/nodes"))
+                .isEqualTo("/etc/corosync:\n\n/etc/pve/nodes:\npvhp2\n");
+    }
+
+    @Test
+    @Order(5)
+    void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
+        assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "not root's password");
+        assertThat(one.journal()).contains("authentication failure; rhost=10.77.0.2 user=root@pam");
+        assertRefused(two, add(two) + " --fingerprint " + "AB:".repeat(31) + "AB", "Fingerprint not verified");
+        assertRefused(two, add(two) + " --nodeid 1", "nodeid 1 already used by node 'pvhp1'");
+        assertRefused(two, add(two) + " --link1 10.77.1.1 --force", "address '10.77.1.1' already used");
+        assertRefused(
+                two,
+                "echo '10.77.0.2 pvhp1' >/tmp/hosts; "
+                        + add(two).replace(
+                                        "pvecm",
+                                        "unshare -um sh -c 'hostname pvhp1; mount --bind /tmp/hosts /etc/hosts; exec \"$@\"' - pvecm"),
+                "can't add existing node 'pvhp1'");
+        assertRefused(
+                two,
+                add(two).replace(
+                                "pvecm",
+                                "FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 faketime -m -f +10m pvecm"),
+                "clock of pvhp1: differs by");
+        assertRefused(
+                two,
+                add(two).replace(
+                                "pvecm",
+                                "unshare -m sh -c 'mount -t tmpfs -o size=4k full /var/lib/pve-cluster; echo >/var/lib/pve-cluster/config.db; exec \"$@\"' - pvecm"),
+                "/var/lib/pve-cluster is full");
+
+        two.network().filterInput(List.of("udp dport 5406 drop"));
+        assertRefused(two, add(two), "link 1 from pvhp1: nothing arrives");
+        two.network().filterInput(List.of());
+        two.network().setMtu(0, 1400);
+        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes, its MTU, do not arrive");
+        two.network().setMtu(0, 1500);
+        one.network().filterInput(List.of("udp dport 5406 drop"));
+        assertRefused(two, add(two), "link 1 to pvhp1: no answer from UDP port 5406");
+        one.network().filterInput(List.of());
+        assertTakenBack(
+                two,
+                () -> assertThat(refused(two, signalled(add(two), "backup old", "KILL")))
+                        .contains("backup old"));
+    }
+
+    @Test
+    @Order(6)
+    void twoJoinAndTheFirstNeverLosesItsQuorum() throws IOException {
+        String losses = "journalctl -u corosync | grep -c non-primary; true";
+        String before = one.output(losses);
+        assertInTheManual(two.output(add(two)));
+        String invited = "pvecm add --invite " + one.output("pvecm invite").strip() + links(three);
+        three.output("echo 'name: mail' >/etc/pve/lxc/200.conf");
+        assertThat(refused(three, invited)).contains("/etc/pve/nodes/pvhp3/lxc/200.conf");
+        three.output(invited + " --force");
+        assertOneCluster(one, two, three);
+        assertThat(one.output(losses)).isEqualTo(before);
+        assertThat(one.output("cat /etc/pve/nodes/pvhp3/lxc/200.conf")).isEqualTo("name: mail\n");
+        assertThat(refused(three, invited + " --force")).contains("the invitation has expired or has been used");
+        assertInTheManual(one.output("pvecm status"));
+    }
+
+    @Test
+    @Order(7)
+    void theKeyIsForNobodyWithoutALogin() throws IOException {
+        String curl = "curl -s --cacert /etc/pve/pve-root-ca.pem https://10.77.0.1:8006/api2/json";
+        JsonNode login = new ObjectMapper()
+                .readTree(two.output(curl + "/access/ticket -d username=root@pam --data-urlencode 'password="
+                        + BootedMachine.PASSWORD + "'"))
+                .get("data");
+        String cookie = " -b PVEAuthCookie=" + login.get("ticket").asText();
+        String addNode = curl + "/cluster/config/nodes/x -w '%{http_code}' -d votes=many";
+        assertThat(two.output(addNode)).endsWith("401");
+        assertThat(two.output(addNode + cookie)).contains("csrf").endsWith("401");
+        assertThat(two.output(addNode + cookie + " -H 'CSRFPreventionToken: "
+                        + login.get("CSRFPreventionToken").asText() + "'"))
+                .contains("\"votes\":\"type check")
+                .endsWith("400");
+        assertThat(two.output(curl + "/quorate/corosync-conf -w '%{http_code}' -d word=a -d proof=b"))
+                .endsWith("401");
+        assertThat(two.output(curl + "/cluster/status" + cookie)).contains("\"nodes\":3,\"quorate\":1", "node/pvhp3");
+        assertThat(two.output(curl + "/cluster/config/join" + cookie))
+                .contains(
+                        two.output(
+                                        "openssl x509 -noout -sha256 -fingerprint -in /etc/pve/local/pve-ssl.pem | cut -d= -f2")
+                                .strip(),
+                        "\"1\":{\"knet_link_priority\":\"20\",\"linknumber\":\"1\"}");
+        assertThat(one.output("ss -Hltn sport 8006 | grep -oE '([0-9]+[.]){3}[0-9]+' | grep -v ^0 | sort")
+                        .lines())
+                .containsExactly("10.77.0.1", "10.77.1.1", "127.0.0.1");
+    }
+
+    @Test
+    @Order(8)
+    void rootIsNotLockedOutWithoutTheFileSystem() {
+        three.output("systemctl stop pve-cluster");
+        one.output(
+                "ssh -o BatchMode=yes -o HostKeyAlias=pvhp3 -o UserKnownHostsFile=/etc/pve/nodes/pvhp3/ssh_known_hosts 10.77.0.3 systemctl start pve-cluster");
+    }
+
+    @Test
+    @Order(9)
+    void theLastOneWritesWhenItIsToldAndTheOthersComeBackByThemselves() throws IOException {
+        two.pullThePlug();
+        three.pullThePlug();
+        one.await("corosync-quorumtool -s | grep -q '^Nodes: *1$'");
+        assertThat(refused(one, "touch /etc/pve/alone")).contains("Permission denied");
+        assertThat(refused(one, "pvecm delnode pvhp3")).contains("run 'pvecm expected 1'");
+        assertThat(refused(one, "pvecm expected 1")).contains("could split the cluster");
+        assertInTheManual(one.output("echo yes | pvecm expected 1 && touch /etc/pve/alone"));
+        // the third machine misses this version, and would end with its old one
+        one.output(
+                "perl -pe 's/(config_version: )(\\d+)/$1.($2+1)/e' /etc/pve/corosync.conf >/etc/pve/corosync.conf.new");
+        two.powerOn();
+        two.awaitBoot();
+        one.await("corosync-quorumtool -s | grep -q '^Expected votes: *3$'");
+        one.output("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf");
+        three.powerOn();
+        three.awaitBoot();
+        assertOneCluster(one, two, three);
+        three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'took version'");
+    }
+
+    /** docs/pvecm.md shows this output. */
+    private static void assertInTheManual(String output) throws IOException {
+        UnaryOperator<String> steady = text -> text.replaceAll(
+                        "(?m)(?<=^Date:|^Ring ID:|^Config Version:|fingerprint is|/backup/config-).*|(?<=: |\\? )yes$| +$",
+                        "")
+                .replaceAll("(?m) +$", "");
+        assertThat(steady.apply(Files.readString(Path.of("../docs/pvecm.md")))).contains(steady.apply(output));
+    }
+}
