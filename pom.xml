@@ -94,8 +94,6 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.quorate</groupId><artifactId>quorate-web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>

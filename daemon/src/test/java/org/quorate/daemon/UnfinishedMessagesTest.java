@@ -77,12 +77,12 @@ final class UnfinishedMessagesTest {
 
             senders.subList(1, senders.size()).forEach(IpcClient::close);
             daemon.await("the others to be gone", () -> memberCount == 2);
-            send(daemon, senders.getFirst(), ANNOUNCED, PartialMulticast.FIRST, 1);
-            for (int i = 0; i < 60; i++) {
-                send(daemon, senders.getFirst(), ANNOUNCED, CONTINUED, 1_000_000);
+            send(daemon, senders.getFirst(), 2 * ANNOUNCED, PartialMulticast.FIRST, 1);
+            for (int i = 0; i < 70; i++) {
+                send(daemon, senders.getFirst(), 2 * ANNOUNCED, CONTINUED, 1_000_000);
             }
             daemon.await("the end of the receiver", () -> heard.size() == 2);
-            assertThat(heard.getLast()).startsWith("NO_RESOURCES").contains("64 MiB");
+            assertThat(heard.getLast()).startsWith("NO_RESOURCES").contains("96 MiB");
             assertThat(access.linkStatus().nodes()).hasSize(1);
         }
     }

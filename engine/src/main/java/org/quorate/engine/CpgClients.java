@@ -27,8 +27,8 @@ final class CpgClients {
     private static final int LEAVE = 1;
     private static final int MULTICAST = 2;
 
-    /** For all clients together: enough for a message of the 32 MiB that may wait for one of them. */
-    private static final long ASSEMBLY_BYTES = 64 << 20;
+    /** For all clients together: as much as may wait for them at the control socket. */
+    private static final long ASSEMBLY_BYTES = 96 << 20;
 
     private final CpgService service;
     private final RequestGate gate;

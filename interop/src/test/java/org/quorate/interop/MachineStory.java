@@ -104,7 +104,7 @@ abstract class MachineStory extends InteropTest {
         joiner.await("test -e /etc/pve/local/pve-ssl.pem");
         String before = one.output(cluster) + joiner.output(own);
         attempt.run();
-        joiner.await("! ls /var/lib/pve-cluster | grep -E 'join|former'");
+        joiner.await("! ls /var/lib/pve-cluster | grep -E 'join.json$|former$|former.(begun|aside)$'");
         one.await("! test -e /etc/pve/priv/joining");
         assertThat(one.output(cluster) + joiner.output(own)).isEqualTo(before);
     }

@@ -133,7 +133,7 @@ class ThreeMachinesTest extends MachineStory {
         String losses = "journalctl -u corosync | grep -c non-primary; true";
         String before = one.output(losses);
         assertInTheManual(two.output(add(two)));
-        String invited = "pvecm add --invite " + one.output("pvecm invite").strip() + links(three);
+        String invited = typed(one.output("pvecm invite").strip()) + "pvecm add --invite -" + links(three);
         three.output("echo 'name: mail' >/etc/pve/lxc/200.conf");
         assertThat(refused(three, invited)).contains("/etc/pve/nodes/pvhp3/lxc/200.conf");
         three.output(invited + " --force");

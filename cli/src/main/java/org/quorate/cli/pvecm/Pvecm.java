@@ -112,7 +112,7 @@ public final class Pvecm {
                                     + "' to resolve to an address that other machines can reach.\n"
                                     + ThisMachine.hostsAdvice(name) + '\n')
                     + "Start it: systemctl enable --now pve-cluster");
-            throw new Refusal("pve configuration filesystem (pmxcfs) not mounted");
+            EtcPve.requireMount();
         }
     }
 
@@ -245,7 +245,7 @@ public final class Pvecm {
     private int invite(int minutes) throws IOException {
         String word = Invitation.issue(Duration.ofMinutes(minutes)).text();
         terminal.warn("Good for one node and " + minutes
-                + " minutes, and worth root's password. There, run 'pvecm add --invite' with this word:");
+                + " minutes, and worth root's password. There, run 'pvecm add --invite -' and paste this word:");
         return print(word);
     }
 

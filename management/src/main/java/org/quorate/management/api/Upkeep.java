@@ -46,10 +46,13 @@ public final class Upkeep {
 
     public void run() {
         attempt("ending a join", () -> ifFree(JoinJournal.isPending(), () -> JoinJournal.recover(log)));
-        if (!EtcPve.isMounted() || JoinJournal.isPending()) {
+        if (!EtcPve.isMounted()) {
             return;
         }
-        attempt("copying ssh keys", () -> ifFree(SshKeys.wantedCopy() != null, SshKeys::keepCopy));
+        // until a join is finished the copy alone has the keys that root had
+        attempt(
+                "copying ssh keys",
+                () -> ifFree(!JoinJournal.isPending() && SshKeys.wantedCopy() != null, SshKeys::keepCopy));
         attempt("making certificates", () -> ifFree(lacksCertificate(), () -> new Certificates(log).update(false)));
         attempt("listening", listening);
         attempt(

@@ -3,19 +3,22 @@ package org.quorate.management.change;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.quorate.client.VoteInfo;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.RingEngine;
 import org.quorate.management.host.ThisMachine;
 
 /** {@code pvecm expected} (docs/differences.md 27). */
 public final class ExpectedVotes {
-    /** There while fewer votes are expected than the nodes have. */
+    /** There while fewer votes are expected than the nodes have; holds the votes that were present. */
     private static final Path LOWERED = ThisMachine.RUN.resolve("expected-votes-lowered");
 
     private static final int WRITABLE_SECONDS = 30;
@@ -46,7 +49,8 @@ public final class ExpectedVotes {
             throw new Refusal("quorum would need " + quorum + " votes, and only " + present + " are present"
                     + (votes.deviceVotes() > 0 ? "; the quorum device's votes stay expected" : ""));
         }
-        if (2 * (all - present) > all
+        if (!absent.isEmpty()
+                && canSplit(all, quorum, votes.flags())
                 && !othersAreOff
                 && !operator.confirms(
                         ListedNode.names(absent)
@@ -54,18 +58,30 @@ public final class ExpectedVotes {
             throw new Refusal(
                     "refused, for it could split the cluster; when you have seen that they are off, give --others-are-off");
         }
-        boolean isMinority = 2 * present <= all;
-        if (isMinority) {
-            Files.writeString(LOWERED, "");
+        boolean isLowered = expected < all;
+        if (isLowered) {
+            Files.writeString(LOWERED, Integer.toString(present));
         }
         RingEngine.tell(cluster -> cluster.votes().setExpected(expected));
         EtcPve.awaitWritable(WRITABLE_SECONDS);
         operator.tell(
                 "Quorum needs " + quorum + " of " + expected + " votes now, and " + EtcPve.ROOT + " can be written.");
-        if (isMinority) {
+        if (isLowered) {
             operator.tell("Do not do the same on " + ListedNode.names(absent) + ". All " + all
                     + " votes are expected again when most of them are back.");
         }
+    }
+
+    /** Whether those outside of the smallest part that has the lowered quorum can be quorate by the rules of the file. */
+    static boolean canSplit(int all, int loweredQuorum, Set<VoteInfo.Flag> options) {
+        return 2 * (all - loweredQuorum) > all
+                || !Collections.disjoint(
+                        options,
+                        Set.of(
+                                VoteInfo.Flag.TWO_NODE,
+                                VoteInfo.Flag.AUTO_TIE_BREAKER,
+                                VoteInfo.Flag.LAST_MAN_STANDING,
+                                VoteInfo.Flag.ALLOW_DOWNSCALE));
     }
 
     /** By itself the engine raises the number only to the votes present, which the nodes that are still away could outvote. */
@@ -75,7 +91,9 @@ public final class ExpectedVotes {
         }
         VoteInfo votes = RingEngine.ask(cluster -> cluster.votes().local());
         int all = EtcPve.conf().votes() + votes.deviceVotes();
-        if (2 * votes.totalVotes() > all) {
+        boolean isAnyBack =
+                votes.totalVotes() >= all || !FileTrees.text(LOWERED).equals(Integer.toString(votes.totalVotes()));
+        if (isAnyBack && 2 * votes.totalVotes() > all) {
             if (votes.expectedVotes() < all) {
                 RingEngine.tell(cluster -> cluster.votes().setExpected(all));
                 operator.tell("most votes are back: all " + all + " are expected again");

@@ -15,7 +15,6 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.FormerState;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.Programs;
 import org.quorate.management.host.RingEngine;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.join.CatchUp;
@@ -44,16 +43,19 @@ public final class Leaving {
             throw new Refusal("nothing was changed; answer 'yes', or give --yes");
         }
         try (ExclusiveLock _ = MachineLock.take(operator)) {
+            if (JoinJournal.abandon(operator)) {
+                return;
+            }
             String name = ThisMachine.name();
             ClusterConf conf = EtcPve.conf();
             // before the cluster archives this node's directory
             Map<Path, byte[]> kept = keptFiles(name);
             boolean isRemoved =
                     CatchUp.removal().isPresent() || conf.nodes().size() <= 1 || askForRemoval(conf, name, operator);
-            // a guest that has moved away meanwhile must not be on both sides
-            kept.keySet().removeIf(file -> EtcPve.isGuest(file) && !Files.exists(file));
+            // guests may have come and gone meanwhile, and none must be on both sides
+            kept.keySet().removeIf(EtcPve::isGuest);
+            kept.putAll(keptFiles(name));
             SshKeys.unshareKnownHosts();
-            Files.deleteIfExists(JoinJournal.FILE);
             beginAnew(kept, conf, operator);
             CatchUp.forgetRemoval();
             operator.tell("node '" + name + "' is on its own"
@@ -90,11 +92,11 @@ public final class Leaving {
                 EtcPve.write(file.getKey(), file.getValue());
             }
             for (ListedNode node : former.nodes()) {
-                new SshKeys(operator).forget(node);
+                if (!node.name().equals(ThisMachine.name())) {
+                    new SshKeys(operator).forget(node);
+                }
             }
             NodeFiles.update(true, "", operator);
-            // the new tree is on the disk before the old one goes
-            Programs.must("sync", "--file-system", ThisMachine.STATE.toString());
         } catch (IOException | RuntimeException e) {
             boolean _ = Thread.interrupted();
             FormerState.restore();
@@ -125,6 +127,7 @@ public final class Leaving {
                 kept.put(file, Files.readAllBytes(file));
             }
         }
+        EtcPve.requireMount();
         return kept;
     }
 }

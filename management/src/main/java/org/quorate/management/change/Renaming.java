@@ -3,7 +3,6 @@ package org.quorate.management.change;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
@@ -35,14 +34,17 @@ public final class Renaming {
             boolean isBegun = Files.exists(FORMER) && name.equals(ThisMachine.name());
             String old = isBegun ? FileTrees.text(FORMER) : ThisMachine.name();
             if (!isBegun || EtcPve.requireCluster().node(old).isPresent()) {
+                if (isBegun) {
+                    setHostName(old);
+                }
                 renameInRing(old, name, operator);
             }
             operator.tell("moving " + EtcPve.NODES.resolve(old) + " to " + EtcPve.NODES.resolve(name));
             EtcPve.moveAll(EtcPve.NODES.resolve(old), EtcPve.NODES.resolve(name));
             Programs.must("systemctl", "restart", "pve-cluster");
             EtcPve.awaitWritable(START_SECONDS);
-            new SshKeys(operator).forget(new ListedNode(old, 0, 0, new TreeMap<>()));
             NodeFiles.update(true, "", operator);
+            new SshKeys(operator).forgetFormerName(old);
             Files.delete(FORMER);
             operator.tell("node '" + old + "' is '" + name
                     + "' now. Files that name it, such as storage.cfg and HA rules, are not changed.");

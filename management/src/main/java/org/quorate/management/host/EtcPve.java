@@ -1,6 +1,7 @@
 package org.quorate.management.host;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -25,6 +26,13 @@ public final class EtcPve {
 
     public static boolean isMounted() {
         return Files.isSymbolicLink(LOCAL);
+    }
+
+    /** Without it the directory looks like a tree with nothing in it. */
+    public static void requireMount() throws Refusal {
+        if (!isMounted()) {
+            throw new Refusal("pve configuration filesystem (pmxcfs) not mounted");
+        }
     }
 
     public static boolean isQuorate() throws IOException {
@@ -74,10 +82,13 @@ public final class EtcPve {
         return conf();
     }
 
-    /** Nobody sees half of it. */
+    /** Nobody sees half of it, and it is on this node's disk before what it replaces elsewhere goes. */
     public static void write(Path file, byte[] content) throws IOException {
         Files.createDirectories(file.getParent());
         Files.move(Files.write(temporary(file), content), file, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel written = FileChannel.open(file)) {
+            written.force(true);
+        }
     }
 
     public static void write(Path file, String text) throws IOException {

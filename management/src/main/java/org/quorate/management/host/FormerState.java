@@ -70,7 +70,11 @@ public final class FormerState {
             unmark(ASIDE);
         }
         for (Path file : FILES) {
-            moveIfThere(aside(file), file);
+            if (Files.exists(aside(file), LinkOption.NOFOLLOW_LINKS)) {
+                // after a power cut the file system has started without it, and made a new one
+                FileTrees.delete(file);
+                moveIfThere(aside(file), file);
+            }
         }
         try {
             startServices();

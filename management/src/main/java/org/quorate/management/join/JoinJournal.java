@@ -31,7 +31,7 @@ import org.quorate.management.peer.Peer;
  * itself or, if that was killed, by whoever takes the {@link MachineLock} next.
  */
 public final class JoinJournal {
-    public static final Path FILE = ThisMachine.STATE.resolve("join.json");
+    private static final Path FILE = ThisMachine.STATE.resolve("join.json");
 
     private static final int WRITABLE_SECONDS = 60;
 
@@ -43,20 +43,34 @@ public final class JoinJournal {
         this.operator = operator;
     }
 
-    /** Keeps what is to outlive the tree: root's ssh keys and this node's guests. */
     static JoinJournal begin(Peer peer, String user, boolean replaces, Operator operator) throws IOException {
-        ObjectNode json = ApiJson.object()
-                .put("user", user)
-                .put("replaces", replaces)
-                .put("keys", ApiJson.asText(SshKeys.authorized().getBytes(SurrogateEscape.CHARSET)))
-                .set("peer", peer.save());
+        JoinJournal journal = new JoinJournal(
+                ApiJson.object().put("user", user).put("replaces", replaces).set("peer", peer.save()), operator);
+        journal.store();
+        return journal;
+    }
+
+    /** Notes what is to outlive the tree, at the last moment: root's ssh keys and this node's guests. */
+    void keepBelongings() throws IOException {
+        json.put("keys", ApiJson.asText(SshKeys.authorized().getBytes(SurrogateEscape.CHARSET)));
         ObjectNode guests = json.putObject("guests");
         for (Path file : ownGuests()) {
             guests.put(file.toString(), ApiJson.asText(Files.readAllBytes(file)));
         }
-        JoinJournal journal = new JoinJournal(json, operator);
-        journal.store();
-        return journal;
+        EtcPve.requireMount();
+        store();
+    }
+
+    /** Takes back a join that cannot be finished, whose guests are in the former tree alone. Returns whether there was one. */
+    public static boolean abandon(Operator operator) throws IOException {
+        if (FormerState.isPending() && ApiJson.parse(FileTrees.bytes(FILE)) instanceof ObjectNode json) {
+            operator.warn("a join was not finished: taking it back");
+            new JoinJournal(json, operator).takeBack();
+            return true;
+        }
+        FormerState.restore();
+        end();
+        return false;
     }
 
     static List<Path> ownGuests() throws IOException {
@@ -76,11 +90,15 @@ public final class JoinJournal {
     public static boolean recover(Operator operator) throws IOException {
         if (!(ApiJson.parse(FileTrees.bytes(FILE)) instanceof ObjectNode json)) {
             FormerState.restore();
-            Files.deleteIfExists(FILE);
+            end();
             return false;
         }
         JoinJournal journal = new JoinJournal(json, operator);
         if (journal.isMember() && CatchUp.removal().isEmpty()) {
+            Optional<Probation> probation = Probation.of(ThisMachine.name());
+            if (probation.isPresent()) {
+                probation.get().resume();
+            }
             EtcPve.requireQuorum();
             operator.warn("a join was broken off when this node was a member already: finishing it");
             journal.finish();
@@ -124,7 +142,7 @@ public final class JoinJournal {
                         + ThisMachine.name() + "' there.");
             }
         }
-        Files.delete(FILE);
+        end();
         operator.warn("this node is as it was; the same command can be run again");
     }
 
@@ -154,7 +172,7 @@ public final class JoinJournal {
             operator.warn("they have not started; see 'systemctl status pvedaemon pveproxy'");
         }
         FormerState.discard();
-        Files.delete(FILE);
+        end();
         operator.tell("successfully added node '" + name + "' to cluster.");
     }
 
@@ -173,6 +191,12 @@ public final class JoinJournal {
                         + file + ".id-taken");
             }
         }
+    }
+
+    /** With what a kill in the middle of writing has left, for a login is in it. */
+    private static void end() throws IOException {
+        Files.deleteIfExists(Path.of(FILE + ".new"));
+        Files.deleteIfExists(FILE);
     }
 
     private void store() throws IOException {

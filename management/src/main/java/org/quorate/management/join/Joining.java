@@ -60,9 +60,10 @@ public final class Joining {
             JoinJournal journal = JoinJournal.begin(peer, user, replaces, operator);
             try {
                 operator.tell("Request addition of this node");
-                enter(
-                        online == null ? addAsTheOriginal(peer, request, journal) : admit(peer, staged, journal),
-                        online == null ? List.of() : online);
+                JsonNode welcome =
+                        online == null ? addAsTheOriginal(peer, request, journal) : admit(peer, staged, journal);
+                journal.keepBelongings();
+                enter(welcome, online == null ? List.of() : online);
                 journal.becomeMember();
             } catch (IOException | RuntimeException e) {
                 boolean _ = Thread.interrupted();
@@ -88,7 +89,7 @@ public final class Joining {
         if (given.isOn("use_ssh")) {
             return SshPeer.login(given.text("hostname"));
         }
-        Invitation invitation = given.has("invite") ? Invitation.parse(given.text("invite")) : null;
+        Invitation invitation = given.has("invite") ? invitation() : null;
         String host = invitation == null || given.has("hostname") ? given.text("hostname") : invitation.host();
         String password = invitation == null ? password(host) : invitation.secret();
         user = invitation == null ? Tickets.ROOT : Invitation.userOf(password);
@@ -107,6 +108,14 @@ public final class Joining {
         }
         operator.tell("Login succeeded.");
         return peer;
+    }
+
+    /** On a command line every user of the machine can read it. */
+    private Invitation invitation() throws IOException {
+        return Invitation.parse(
+                given.text("invite").equals("-")
+                        ? operator.password("Please paste the invitation: ").strip()
+                        : given.text("invite"));
     }
 
     private String password(String host) throws IOException {

@@ -54,6 +54,19 @@ public record Probation(String node, int votes, String user, String attempt) {
         Files.delete(FILE);
     }
 
+    /**
+     * On the node itself, after a restart in the middle of {@link #promote}: the others may expect its votes, and have no quorum without. Only
+     * with all of them in the ring, for votes that they do not know of could make a second quorum.
+     */
+    void resume() throws IOException {
+        ClusterConf conf = EtcPve.conf();
+        if (!EtcPve.isQuorate()
+                && isWithoutVotes(conf)
+                && RingEngine.absent(conf).isEmpty()) {
+            RingEngine.tell(cluster -> cluster.votes().set(cluster.localNode(), votes));
+        }
+    }
+
     /** Takes the node out of the list, unless it has got its votes. */
     public void cancel(ConfChange change, Operator operator) throws IOException {
         if (isWithoutVotes(EtcPve.conf())) {

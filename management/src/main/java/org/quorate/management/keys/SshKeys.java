@@ -38,6 +38,8 @@ public final class SshKeys {
     private static final String COPY_BEGIN =
             "# BEGIN copy of /etc/pve/priv/authorized_keys, for while that is not mounted\n";
     private static final String COPY_END = "# END copy\n";
+    private static final Pattern COPY =
+            Pattern.compile("(?s)" + Pattern.quote(COPY_BEGIN) + "(.*)" + Pattern.quote(COPY_END));
 
     private final Operator operator;
 
@@ -82,23 +84,25 @@ public final class SshKeys {
 
     /** Who may log in as root here at present. */
     public static String authorized() throws IOException {
-        return FileTrees.text(AUTHORIZED);
+        Matcher copy = COPY.matcher(FileTrees.text(FALLBACK));
+        // a tree that was lost must not take the last copy with it
+        return !Files.exists(AUTHORIZED) && copy.find() ? copy.group(1) : FileTrees.text(AUTHORIZED);
     }
 
     /** Puts the keys that root has let in, these, and root's own into the cluster's list, and makes that list root's. */
     public void share(String more) throws IOException {
         prepareClient();
         try (TreeLock _ = lock()) {
-            merge(SHARED, String.join("\n", authorized(), more, ownKey()));
+            merge(SHARED, String.join("\n", authorized(), more, ownKey(ThisMachine.name())));
         }
         link(AUTHORIZED, SHARED);
         keepCopy();
     }
 
     /** With the node's name for a comment, by which {@link #forget} finds it. */
-    private static String ownKey() throws IOException {
+    private static String ownKey(String node) throws IOException {
         String[] words = FileTrees.text(OWN_KEY).strip().split("\\s+");
-        return words.length < 2 ? "" : words[0] + ' ' + words[1] + " root@" + ThisMachine.name();
+        return words.length < 2 ? "" : words[0] + ' ' + words[1] + " root@" + node;
     }
 
     /** So that root is not locked out while the file system is stopped. Needs no lock but the machine's. */
@@ -117,7 +121,7 @@ public final class SshKeys {
             return null;
         }
         String present = FileTrees.text(FALLBACK);
-        String wanted = present.replaceFirst("(?s)" + Pattern.quote(COPY_BEGIN) + ".*" + Pattern.quote(COPY_END), "");
+        String wanted = COPY.matcher(present).replaceFirst("");
         if (isShared) {
             wanted = COPY_BEGIN
                     + SurrogateEscape.decode(Files.readAllBytes(SHARED)).strip()
@@ -166,12 +170,29 @@ public final class SshKeys {
         }
     }
 
-    /** Takes the keys of a node's root and of its sshd out of the cluster's lists. */
-    public void forget(ListedNode node) throws IOException {
+    /** Takes root's own key out under the name that this machine had, and no other. */
+    public void forgetFormerName(String name) throws IOException {
+        String line = ownKey(name);
         try (TreeLock _ = lock()) {
             keep(
                     SHARED,
-                    withoutRootOf(node.name(), FileTrees.text(SHARED).lines().toList()));
+                    FileTrees.text(SHARED)
+                            .lines()
+                            .filter(other -> !other.equals(line))
+                            .toList());
+        }
+        keepCopy();
+    }
+
+    /** Takes the keys of a node's root and of its sshd out of the cluster's lists. */
+    public void forget(ListedNode node) throws IOException {
+        try (TreeLock _ = lock()) {
+            List<String> keys = FileTrees.text(SHARED).lines().toList();
+            List<String> others = withoutRootOf(node.name(), keys);
+            keep(SHARED, others);
+            if (others.size() < keys.size()) {
+                operator.tell("removed " + (keys.size() - others.size()) + " ssh key(s) of root@" + node.name());
+            }
             keep(
                     SHARED_HOSTS,
                     FileTrees.text(SHARED_HOSTS)
