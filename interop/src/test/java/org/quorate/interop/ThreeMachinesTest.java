@@ -67,6 +67,20 @@ class ThreeMachinesTest extends MachineStory {
                 .takeWhile(command -> !command.line().contains("--force"))
                 .filter(command -> command.line().matches(compared))
                 .forEach(command -> command.replay(room, CLASSIC));
+        List<RecordedCommand> rest = join.stream()
+                .dropWhile(command -> !command.line().contains("--force"))
+                .toList();
+        rest.getFirst().replay(room, CLASSIC);
+        assertOneCluster(one, two);
+        two.output("systemctl stop corosync");
+        one.await("ls -l /etc/pve/local | grep ^lr-");
+        rest.stream()
+                .skip(1)
+                .takeWhile(command -> !command.line().contains("expected"))
+                .filter(command -> command.line().matches(compared + "|touch .*|ls -ld .*|pvecm mtunnel"))
+                .forEach(command -> command.replay(room, CLASSIC));
+        two.output("systemctl start corosync");
+        assertOneCluster(one, two);
     }
 
     @Test

@@ -139,6 +139,9 @@ public final class ConfDocument {
         private String footer;
         private final List<Item> items = new ArrayList<>();
 
+        /** By which a first line in it is indented further: as in the section around it. */
+        private String step = INDENT;
+
         private Section(String name, String header, String footer) {
             this.name = name;
             this.header = header;
@@ -218,6 +221,8 @@ public final class ConfDocument {
             String header = indent + text + " {" + lineEndInside();
             requireReadable(header, ConfLine.Kind.OPEN, text, "");
             Section section = new Section(text, header, indent + '}' + lineEndInside());
+            int deeper = indentOf(this.header).length();
+            section.step = indent.length() > deeper ? indent.substring(deeper) : step;
             insert(items.size(), section);
             return section;
         }
@@ -262,7 +267,7 @@ public final class ConfDocument {
                     return indentOf(section.header);
                 }
             }
-            return header.isEmpty() ? "" : indentOf(header) + INDENT;
+            return header.isEmpty() ? "" : indentOf(header) + step;
         }
 
         private String lineEndInside() {

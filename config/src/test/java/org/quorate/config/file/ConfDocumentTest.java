@@ -1,5 +1,6 @@
 package org.quorate.config.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -58,8 +59,8 @@ class ConfDocumentTest {
                                 nodeid: 2
                                   }
                                   node {
-                                      ring0_addr: 10.20.0.3
-                                      nodeid: 3
+                                    ring0_addr: 10.20.0.3
+                                    nodeid: 3
                                   }
                                 """));
         assertThat(nodelist.sections("node")).hasSize(3);
@@ -233,5 +234,14 @@ class ConfDocumentTest {
 
     private static String text(ConfDocument document) {
         return new String(document.toBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aNewSectionIsIndentedLikeItsNeighbours() throws ConfSyntaxException {
+        ConfDocument document = ConfDocument.parse("f", "a {\n  b: 1\n}\n".getBytes(UTF_8));
+        document.root().sections("a").getFirst().addSection("c").addSection("d").set("e", "2");
+        assertThat(document.toBytes())
+                .asString(UTF_8)
+                .isEqualTo("a {\n  b: 1\n  c {\n    d {\n      e: 2\n    }\n  }\n}\n");
     }
 }

@@ -84,6 +84,9 @@ public final class Openssl {
 
     /** @param issuer {@code null} for a certificate that signs itself */
     static byte[] sign(Order order, Path issuerKey, @Nullable Path issuer) throws IOException {
+        String identifiers = "\nsubjectKeyIdentifier = hash\nauthorityKeyIdentifier = keyid:always\n";
+        // in the order of Proxmox's certificates
+        String extensions = issuer == null ? identifiers + order.extensions : order.extensions + identifiers;
         Path work = Files.createTempDirectory(ThisMachine.RUN, "pvecertreq");
         try {
             // only 'openssl ca' takes a first day, and it wants books to keep
@@ -103,9 +106,7 @@ public final class Openssl {
                     O = optional
                     [wanted]
                     %2$s
-                    subjectKeyIdentifier = hash
-                    authorityKeyIdentifier = keyid:always
-                    """.formatted(work, order.extensions))
+                    """.formatted(work, extensions))
                     .toString();
             Files.createFile(work.resolve("index"));
             Files.writeString(work.resolve("serial"), serialText(order.serial));
