@@ -25,6 +25,7 @@ import org.quorate.cli.tools.Notifyd;
 import org.quorate.cli.tools.QuorumTool;
 import org.quorate.cli.tools.ToolEnvironment;
 import org.quorate.daemon.DaemonOptions;
+import org.quorate.daemon.control.ControlClient;
 import org.quorate.pmxcfs.Pmxcfs;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -166,6 +167,8 @@ public final class Main implements Runnable {
 
     /** The compatible tools know nothing of our options: those that choose the daemon are taken out first. */
     private static int tool(String name, List<String> arguments) throws CommandFailure {
+        // on another processor, while this thread connects
+        Thread.ofPlatform().daemon().start(ControlClient::prepare);
         Target target = new Target();
         List<String> rest = target.takeOptions(arguments);
         ToolEnvironment environment = target.toolEnvironment();

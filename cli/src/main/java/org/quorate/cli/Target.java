@@ -5,10 +5,13 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -216,7 +219,7 @@ final class Target {
 
     /** For the tools, over this process's streams. */
     static ToolEnvironment environmentOf(ToolEnvironment.Connector connector) {
-        return new ToolEnvironment(System.out, System.err, connector, ZonedDateTime::now, Target::nameOf);
+        return new ToolEnvironment(System.out, System.err, connector, Target::now, Target::nameOf);
     }
 
     /** What a command says when the daemon could not be asked: the state is unknown, never empty. */
@@ -246,5 +249,11 @@ final class Target {
             Thread.currentThread().interrupt();
             return address;
         }
+    }
+
+    /** By the offset alone: for a zone's rules Java would search all jars, a fifth of a tool's time. */
+    private static ZonedDateTime now() {
+        Instant now = Instant.now();
+        return now.atZone(ZoneOffset.ofTotalSeconds(TimeZone.getDefault().getOffset(now.toEpochMilli()) / 1000));
     }
 }

@@ -50,6 +50,11 @@ public final class ControlClient implements ClusterAccess {
         this.channel = channel;
     }
 
+    /** Loads what the first request will need. Any thread may do so, beforehand. */
+    public static void prepare() {
+        JsonLine.prepare();
+    }
+
     /**
      * Connects.
      *

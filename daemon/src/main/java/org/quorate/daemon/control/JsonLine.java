@@ -63,4 +63,8 @@ final class JsonLine {
             default -> NODES.nullNode();
         };
     }
+
+    static void prepare() {
+        // the call has initialised this class, and with it Jackson
+    }
 }
