@@ -27,6 +27,7 @@
     <module>services</module>
     <module>engine</module>
     <module>clusterfs</module>
+    <module>qdevice</module>
     <module>simulation</module>
     <module>ipc</module>
     <module>client</module>
@@ -35,6 +36,7 @@
     <module>testkit</module>
     <module>pmxcfs</module>
     <module>daemon</module>
+    <module>qnet</module>
     <module>management</module>
     <module>web</module>
     <module>cli</module>
@@ -82,6 +84,7 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-totem</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-clusterfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId><version>${project.version}</version></dependency>
@@ -94,6 +97,7 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-qnet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>

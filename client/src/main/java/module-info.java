@@ -13,10 +13,12 @@ module org.quorate.client {
     exports org.quorate.client.connection to
             org.quorate.embedded,
             org.quorate.pmxcfs,
+            org.quorate.qnet,
             org.quorate.testkit;
     exports org.quorate.client.service to
             org.quorate.embedded,
             org.quorate.pmxcfs,
+            org.quorate.qnet,
             org.quorate.testkit;
 
     uses org.quorate.client.DaemonConnector;

@@ -31,6 +31,7 @@ class HouseWallsTest {
         "org.quorate.totem..",
         "org.quorate.services..",
         "org.quorate.engine..",
+        "org.quorate.qdevice..",
         "org.quorate.simulation..",
         "org.quorate.clusterfs.journal..",
         "org.quorate.clusterfs.log..",

@@ -1,0 +1,91 @@
+package org.quorate.client.service;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.quorate.base.RingId;
+import org.quorate.base.StatusCode;
+import org.quorate.client.ClusterException;
+import org.quorate.client.ConnectOptions;
+import org.quorate.client.ReconnectPolicy;
+import org.quorate.client.connection.Endpoint;
+import org.quorate.client.connection.Service;
+import org.quorate.ipc.message.Message;
+import org.quorate.ipc.message.VotequorumMessages;
+
+/** The connection of a quorum device to its node (spec 40 §13). */
+public final class DeviceSession {
+    private static final int TRACK_CHANGES = 2;
+
+    private final ServiceSession session;
+    private final String name;
+
+    /**
+     * Connects and registers.
+     *
+     * @param events is given those of {@link VotequorumMessages}, the present ring and quorum first, by a thread of the session
+     * @param end is told when the connection is lost
+     */
+    public DeviceSession(
+            Endpoint endpoint,
+            ConnectOptions options,
+            String name,
+            boolean masterWins,
+            Consumer<Message> events,
+            Consumer<ClusterException> end) {
+        this.name = name;
+        session = new ServiceSession(
+                        endpoint,
+                        Service.VOTEQUORUM,
+                        options.withReconnect(ReconnectPolicy.NEVER),
+                        new ServiceListener() {
+                            @Override
+                            public void connected() {}
+
+                            @Override
+                            public void event(int id, byte[] buffer, int length) {
+                                Message event = switch (id) {
+                                    case VotequorumMessages.NODE_LIST_EVENT ->
+                                        VotequorumMessages.NodeListEvent.decode(buffer, 0, length);
+                                    case VotequorumMessages.QUORUM_EVENT ->
+                                        VotequorumMessages.QuorumEvent.decode(buffer, 0, length);
+                                    case VotequorumMessages.EXPECTED_VOTES_EVENT ->
+                                        VotequorumMessages.ExpectedVotesEvent.decode(buffer, 0, length);
+                                    default -> null;
+                                };
+                                if (event == null) {
+                                    throw new ClusterException("event " + id + " of votequorum makes no sense");
+                                }
+                                events.accept(event);
+                            }
+
+                            @Override
+                            public void lost(ClusterException cause) {
+                                end.accept(cause);
+                            }
+                        })
+                .open();
+        session.call(
+                "Can't register votequorum device",
+                new VotequorumMessages.DeviceRequest(VotequorumMessages.DEVICE_REGISTER, name));
+        session.call("Can't set master wins", new VotequorumMessages.DeviceMasterWins(name, masterWins));
+        session.call("Can't start tracking votequorum changes", new VotequorumMessages.TrackStart(0, TRACK_CHANGES));
+    }
+
+    /** A node that has another ring by now ignores it. */
+    public void poll(boolean castsVote, RingId ring) {
+        Optional<Boolean> _ = session.callUnless(
+                StatusCode.MESSAGE_ERROR,
+                "Can't call votequorum_qdevice_poll",
+                new VotequorumMessages.DevicePoll(name, castsVote, ring),
+                (_, _, _) -> true);
+    }
+
+    /** Takes the vote back, and disconnects. */
+    public void unregister() {
+        try (session) {
+            session.call(
+                    "Unable to unregister votequorum device",
+                    new VotequorumMessages.DeviceRequest(VotequorumMessages.DEVICE_UNREGISTER, name));
+        }
+    }
+}

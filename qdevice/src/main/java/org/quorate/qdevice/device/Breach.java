@@ -1,0 +1,25 @@
+package org.quorate.qdevice.device;
+
+import org.quorate.qdevice.wire.Option;
+import org.quorate.qdevice.wire.Options;
+
+/** Why a device gives a connection up (spec 80 §4.4). The message is for the log. */
+final class Breach extends Exception {
+    /** Whether another connection would end alike. */
+    final boolean isLasting;
+
+    Breach(String message, boolean isLasting) {
+        super(message, null, false, false);
+        this.isLasting = isLasting;
+    }
+
+    static void unless(boolean holds, String message) throws Breach {
+        if (!holds) {
+            throw new Breach(message, true);
+        }
+    }
+
+    static void unlessItHas(Options reply, Option... needed) throws Breach {
+        unless(reply.has(needed), "Received message without required options. Disconnecting from server");
+    }
+}

@@ -1,0 +1,61 @@
+package org.quorate.qdevice.device;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.quorate.base.IpAddress;
+import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.wire.Algorithm;
+import org.quorate.qdevice.wire.NodeInfo;
+
+/** The node list of corosync.conf (spec 80 §8.2). */
+record ConfiguredNodes(List<NodeInfo> nodes, OptionalLong version) {
+    static ConfiguredNodes read(MapValues map, DeviceSettings settings) throws UnusableSetting {
+        boolean countsNodes = settings.algorithm == Algorithm.FFSPLIT;
+        if (countsNodes && map.unsigned("quorum.device.votes", 0) != 1) {
+            throw new UnusableSetting(
+                    "50:50 split algorithm works only if quorum.device.votes configuration key is set to 1!");
+        }
+        List<NodeInfo> nodes = new ArrayList<>();
+        for (String node : map.values().keySet().stream()
+                .filter(key -> key.matches("nodelist\\.node\\.[0-9]+\\.(ring0_addr|name)"))
+                .map(key -> key.substring(0, key.lastIndexOf('.') + 1))
+                .distinct()
+                .sorted()
+                .toList()) {
+            int id = id(map, node);
+            int votes = countsNodes ? map.unsigned(node + "quorum_votes", 1) : 1;
+            if (votes == 1) {
+                nodes.add(new NodeInfo(id, map.unsigned(node + "datacenterid", 0), 0));
+
+            } else {
+                throw new UnusableSetting("50:50 split algorithm works only if all nodes have exactly 1 vote. Node "
+                        + Integer.toUnsignedString(id) + " has " + Integer.toUnsignedString(votes) + " votes!");
+            }
+        }
+        if (nodes.isEmpty()) {
+            throw new UnusableSetting("No configured nodes found - configuration without node list is not supported");
+        }
+        String version = map.text("totem.config_version", "");
+        return new ConfiguredNodes(
+                nodes,
+                version.matches("[0-9]+")
+                        ? OptionalLong.of(new BigInteger(version).longValue())
+                        : OptionalLong.empty());
+    }
+
+    private static int id(MapValues map, String node) throws UnusableSetting {
+        int id = map.unsigned(node + "nodeid", 0);
+        if (id != 0) {
+            return id;
+        }
+        IpAddress address = IpAddress.parse(map.text(node + "ring0_addr", ""));
+        if (address == null || address.isV6()) {
+            throw new UnusableSetting(node + "nodeid is missing, and ring0_addr is no IPv4 address to take for it");
+        }
+        return ByteBuffer.wrap(address.toBytes()).getInt()
+                & (map.text("totem.clear_node_high_bit", "").equals("yes") ? Integer.MAX_VALUE : -1);
+    }
+}

@@ -1,0 +1,178 @@
+package org.quorate.qdevice.device;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.base.RandomSource;
+import org.quorate.base.RingId;
+import org.quorate.base.log.Level;
+import org.quorate.base.time.Timer;
+import org.quorate.base.time.Timers;
+import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.device.Grant.Stance;
+import org.quorate.qdevice.wire.NodeInfo;
+
+/** What corosync-qdevice is, as a deterministic object of one thread. It begins to work with the first {@link #onRing}. */
+public final class Device {
+    /** The process group in which devices with two servers agree on one. */
+    public static final String GROUP = "quorate_qdevice_v1";
+
+    /** What the engine was told. */
+    record Poll(boolean castsVote, RingId ring, long nanos) {}
+
+    final DeviceSettings settings;
+    final DeviceHost host;
+    final Timers timers;
+    final RandomSource random;
+    final Partition partition;
+    final HeuristicsRuns heuristics;
+    final List<ServerLink> links = new ArrayList<>();
+    final ServerChoice choice;
+    Poll lastPoll = new Poll(false, RingId.NONE, 0);
+
+    /** The engine has a new ring, and does nothing for its clients until it is polled or {@code sync_timeout} is over. */
+    boolean engineWaits;
+
+    private final Timer nextVote;
+    private boolean isHandingOver;
+
+    /** @param map the values that the settings were read from */
+    public Device(DeviceSettings settings, Map<String, String> map, DeviceHost host, Timers timers, RandomSource random)
+            throws UnusableSetting {
+        this.settings = settings;
+        this.host = host;
+        this.timers = timers;
+        this.random = random;
+        partition = new Partition(ConfiguredNodes.read(new MapValues(map), settings));
+        heuristics = new HeuristicsRuns(
+                HeuristicsPlan.read(new MapValues(map), settings, host), host, timers, this::sendNews);
+        nextVote = timers.create("vote", this::vote);
+        choice = new ServerChoice(this);
+        for (int index = 0; index < settings.servers.size(); index++) {
+            links.add(new ServerLink(this, index));
+        }
+    }
+
+    // ---- what the engine tells
+
+    public void onRing(RingId ring, List<Integer> members) {
+        if (members.isEmpty()) {
+            // an engine that has only just started
+            return;
+        }
+        boolean isFirst = partition.members.isEmpty();
+        partition.ring = ring;
+        partition.members = List.copyOf(members);
+        engineWaits = true;
+        heuristics.run(HeuristicsRuns.Cause.MEMBERSHIP);
+        vote();
+        if (isFirst) {
+            links.forEach(ServerLink::connect);
+        }
+    }
+
+    public void onQuorum(boolean isQuorate, List<NodeInfo> states) {
+        partition.isQuorate = isQuorate;
+        partition.states = List.copyOf(states);
+        partition.quorumNotices++;
+        engineWaits = false;
+        sendNews();
+        vote();
+    }
+
+    public void onExpectedVotes(int votes) {
+        partition.expectedVotes = votes;
+    }
+
+    /** The map has changed. Nodes and heuristics follow it. */
+    public void onConfiguration(Map<String, String> values) throws UnusableSetting {
+        MapValues map = new MapValues(values);
+        if (!DeviceSettings.servers(map).equals(settings.servers)) {
+            host.log(Level.WARNING, "corosync.conf names other servers now. Restart corosync-qdevice on every node");
+            choice.retire();
+        }
+        if (DeviceSettings.timeout(map) != settings.timeoutMillis) {
+            // the engine has it already, and lease and handover depend on it
+            throw new UnusableSetting("quorum.device.timeout has changed. Ending, to be started with the new one");
+        }
+        partition.configured = ConfiguredNodes.read(map, settings);
+        HeuristicsPlan plan = HeuristicsPlan.read(map, settings, host);
+        if (!plan.equals(heuristics.plan)) {
+            heuristics.plan = plan;
+            heuristics.run(HeuristicsRuns.Cause.REGULAR);
+        }
+        sendNews();
+        vote();
+    }
+
+    /** The nodes that have a member in {@link #GROUP}, which only a device with two servers joins. */
+    public void onGroup(Set<Integer> nodeIds) {
+        choice.onGroup(nodeIds);
+    }
+
+    public void onGroupMessage(int senderNodeId, byte[] message) {
+        choice.onMessage(senderNodeId, message);
+    }
+
+    // ---- what follows
+
+    private void sendNews() {
+        if (!heuristics.isAwaited()) {
+            links.forEach(ServerLink::sendNews);
+        }
+    }
+
+    boolean isContested() {
+        return partition.isContested(settings.algorithm);
+    }
+
+    private Stance stance() {
+        return isContested()
+                ? Collections.min(choice.needed().stream()
+                        .map(link -> link.grant.stance())
+                        .toList())
+                : Collections.max(
+                        links.stream().map(link -> link.grant.stance()).toList());
+    }
+
+    long handoverLeftMillis() {
+        return choice.needed().stream()
+                .mapToLong(link -> link.grant.handoverLeftMillis())
+                .max()
+                .orElseThrow();
+    }
+
+    /** Polls if there is news or it is time. Lets a new ring wait only where that can save the vote which the node has. */
+    void vote() {
+        if (partition.members.isEmpty()) {
+            return;
+        }
+        long now = timers.nowNanos();
+        long interval = DeviceSettings.nanos(settings.pollMillis());
+        Stance stance = stance();
+        boolean casts = stance == Stance.CAST;
+        boolean letsWait = engineWaits && stance == Stance.PENDING && lastPoll.castsVote;
+        if (!letsWait && (engineWaits || casts != lastPoll.castsVote || now - lastPoll.nanos >= interval)) {
+            if (casts != lastPoll.castsVote) {
+                host.log(Level.NOTICE, (casts ? "Casting" : "Withdrawing") + " the vote in ring " + partition.ring);
+            }
+            engineWaits = false;
+            lastPoll = new Poll(casts, partition.ring, now);
+            host.poll(casts, partition.ring);
+        }
+        long left = handoverLeftMillis();
+        if (left > 0 && !isHandingOver) {
+            host.log(
+                    Level.NOTICE,
+                    "qnetd gives this node the vote. It counts in " + left
+                            + " ms, when no absent node can have it any more");
+        }
+        isHandingOver = left > 0;
+        nextVote.start(links.stream()
+                        .flatMapToLong(link -> link.grant.turningPoints())
+                        .reduce((letsWait ? now : lastPoll.nanos) + interval, Math::min)
+                - now);
+    }
+}

@@ -1,0 +1,69 @@
+package org.quorate.qdevice.device;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.base.log.Level;
+import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.LineLog;
+import org.quorate.qdevice.UnusableSetting;
+
+/**
+ * The section {@code quorum.device.heuristics} (spec 80 §7.1).
+ *
+ * @param commands by their names; none if heuristics are off
+ * @param isRegular whether they run at intervals, too
+ */
+record HeuristicsPlan(
+        SortedMap<String, String> commands,
+        boolean isRegular,
+        long timeoutMillis,
+        long syncTimeoutMillis,
+        long intervalMillis) {
+    private static final String SECTION = "quorum.device.heuristics.";
+    private static final String EXEC = SECTION + "exec_";
+
+    static HeuristicsPlan read(MapValues map, DeviceSettings settings, LineLog log) throws UnusableSetting {
+        AdvancedSettings advanced = settings.advanced;
+        boolean isSyncOnly = map.text(SECTION + "mode", "").equalsIgnoreCase("sync");
+        SortedMap<String, String> commands = isSyncOnly || map.flag(SECTION + "mode", false)
+                ? commands(map, advanced.number("heuristics_max_execs"), log)
+                : new TreeMap<>();
+        int least = advanced.number("heuristics_min_timeout");
+        int most = advanced.number("heuristics_max_timeout");
+        return new HeuristicsPlan(
+                commands,
+                !isSyncOnly && !commands.isEmpty(),
+                map.number(SECTION + "timeout", settings.timeoutMillis / 2, least, most),
+                map.number(SECTION + "sync_timeout", settings.syncTimeoutMillis / 2, least, most),
+                map.number(
+                        SECTION + "interval",
+                        settings.timeoutMillis * 3,
+                        advanced.number("heuristics_min_interval"),
+                        advanced.number("heuristics_max_interval")));
+    }
+
+    private static SortedMap<String, String> commands(MapValues map, int most, LineLog log) {
+        SortedMap<String, String> commands = new TreeMap<>();
+        map.values().forEach((key, line) -> {
+            if (key.startsWith(EXEC) && key.indexOf('.', EXEC.length()) >= 0) {
+                log.log(Level.WARNING, key + " key is not correct heuristics exec name. Ignoring");
+            } else if (key.startsWith(EXEC)) {
+                commands.put(key.substring(EXEC.length()), line);
+            }
+        });
+        if (commands.isEmpty()) {
+            log.log(Level.INFO, "No valid heuristics execs defined. Disabling heuristics.");
+        } else if (commands.size() > most) {
+            log.log(
+                    Level.ERROR,
+                    "Too much (" + commands.size() + ") heuristics execs defined (max is " + most
+                            + "). Disabling heuristics.");
+            commands.clear();
+        }
+        return commands;
+    }
+
+    boolean isOn() {
+        return !commands.isEmpty();
+    }
+}

@@ -1,0 +1,79 @@
+package org.quorate.qdevice.device;
+
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.base.log.Level;
+import org.quorate.base.time.Timer;
+import org.quorate.base.time.Timers;
+import org.quorate.qdevice.wire.Heuristics;
+
+/** When heuristics run, and what they came to (spec 80 §7.2). A new run takes the place of one that is under way. */
+final class HeuristicsRuns {
+    enum Cause {
+        REGULAR,
+        MEMBERSHIP,
+        CONNECT
+    }
+
+    HeuristicsPlan plan;
+    Heuristics latest = Heuristics.UNDEFINED;
+
+    private final DeviceHost host;
+    private final Runnable onResult;
+    private final Timer interval;
+    private final Timer timeout;
+    private final Set<Cause> waiting = EnumSet.noneOf(Cause.class);
+    private final Map<Cause, Heuristics> results = new EnumMap<>(Cause.class);
+
+    HeuristicsRuns(HeuristicsPlan plan, DeviceHost host, Timers timers, Runnable onResult) {
+        this.plan = plan;
+        this.host = host;
+        this.onResult = onResult;
+        interval = timers.create("heuristics", () -> run(Cause.REGULAR));
+        timeout = timers.create("heuristics timeout", () -> {
+            host.log(Level.WARNING, "Not all heuristics execs finished on time");
+            finish(Heuristics.FAIL);
+        });
+    }
+
+    void run(Cause cause) {
+        interval.cancel();
+        waiting.add(cause);
+        if (plan.isOn()) {
+            host.abandonHeuristics();
+            timeout.start(DeviceSettings.nanos(
+                    waiting.contains(Cause.MEMBERSHIP) ? plan.syncTimeoutMillis() : plan.timeoutMillis()));
+            host.runHeuristics(plan.commands(), this::finish);
+        } else {
+            finish(Heuristics.UNDEFINED);
+        }
+    }
+
+    private void finish(Heuristics result) {
+        timeout.cancel();
+        host.abandonHeuristics();
+        if (result != latest && latest != Heuristics.UNDEFINED) {
+            host.log(
+                    result == Heuristics.FAIL ? Level.ERROR : Level.NOTICE,
+                    "Heuristics result changed from " + latest + " to " + result);
+        }
+        latest = result;
+        waiting.forEach(cause -> results.put(cause, result));
+        waiting.clear();
+        if (plan.isRegular()) {
+            interval.start(DeviceSettings.nanos(plan.intervalMillis()));
+        }
+        onResult.run();
+    }
+
+    /** Whether lists for a server have to wait for the result. */
+    boolean isAwaited() {
+        return waiting.contains(Cause.MEMBERSHIP) || waiting.contains(Cause.CONNECT);
+    }
+
+    Heuristics result(Cause cause) {
+        return results.getOrDefault(cause, Heuristics.UNDEFINED);
+    }
+}

@@ -1,0 +1,87 @@
+package org.quorate.qdevice.server;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.quorate.base.time.Timer;
+import org.quorate.base.time.Timers;
+import org.quorate.qdevice.wire.Algorithm;
+import org.quorate.qdevice.wire.TieBreaker;
+import org.quorate.qdevice.wire.Vote;
+
+/** The algorithm {@code lms}: the vote is for the best partition that reaches the server, however small (spec 80 §6.4). */
+final class LastManStanding extends OneByOneArbiter {
+    private final Timers timers;
+
+    /** For clients that were told to wait. */
+    private final Map<Client, Timer> retries = new HashMap<>();
+
+    LastManStanding(TieBreaker tieBreaker, Timers timers) {
+        super(Algorithm.LMS, tieBreaker);
+        this.timers = timers;
+    }
+
+    @Override
+    Vote answer(Client client, Occasion occasion, Report before) {
+        return occasion == Occasion.CONFIGURATION || occasion == Occasion.HEURISTICS
+                ? Vote.NO_CHANGE
+                : decide(client, before.members());
+    }
+
+    private Vote decide(Client client, Set<Integer> fellows) {
+        if (client.report.ring().seq() == 0
+                || inOtherRings(client)
+                        .anyMatch(other -> fellows.contains(other.nodeId)
+                                || other.report.members().contains(client.nodeId))) {
+            Timer retry = retries.computeIfAbsent(client, _ -> timers.create("lms", () -> retry(client)));
+            if (!retry.isArmed()) {
+                retry.start(client.heartbeatMillis * 1_000_000 / 4);
+            }
+            return Vote.WAIT_FOR_REPLY;
+        }
+        return conclude(client, wins(client));
+    }
+
+    private void retry(Client client) {
+        Vote vote = decide(client, client.report.members());
+        if (vote.isDecision()) {
+            client.tell(vote);
+        }
+    }
+
+    private boolean wins(Client client) {
+        Collection<List<Client>> rings = clients.values().stream()
+                .collect(Collectors.groupingBy(each -> each.report.ring()))
+                .values();
+        List<ToIntFunction<List<Client>>> measures = List.of(
+                ring -> ring.stream()
+                        .mapToInt(each -> each.report.heuristics().score())
+                        .sum(),
+                List::size);
+        for (ToIntFunction<List<Client>> measure : measures) {
+            int most = rings.stream().mapToInt(measure).max().orElseThrow();
+            List<List<Client>> best = rings.stream()
+                    .filter(ring -> measure.applyAsInt(ring) == most)
+                    .toList();
+            if (best.size() == 1) {
+                return best.getFirst().contains(client);
+            }
+        }
+        Client preferred = clients.get(tieBreaker.preferred(clients.keySet()));
+        return preferred != null
+                && (tieBreaker.isNamed()
+                        ? preferred.equals(client)
+                        : preferred.report.ring().equals(client.report.ring()));
+    }
+
+    @Override
+    void onGone(Client client) {
+        super.onGone(client);
+        Optional.ofNullable(retries.remove(client)).ifPresent(Timer::cancel);
+    }
+}

@@ -1,0 +1,28 @@
+package org.quorate.qdevice.wire;
+
+/** By which a server decides (spec 80 §6). */
+public enum Algorithm implements Coded {
+    TEST(0, "Test"),
+    FFSPLIT(1, "Fifty-Fifty split"),
+    TWO_NODE_LMS(2, "2 Node LMS"),
+    LMS(3, "LMS");
+
+    private final int code;
+    private final String title;
+
+    Algorithm(int code, String title) {
+        this.code = code;
+        this.title = title;
+    }
+
+    @Override
+    public int code() {
+        return code;
+    }
+
+    /** As the tools print it. */
+    @Override
+    public String toString() {
+        return title;
+    }
+}

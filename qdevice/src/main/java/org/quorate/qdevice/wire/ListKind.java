@@ -1,0 +1,20 @@
+package org.quorate.qdevice.wire;
+
+/** What a node list tells (spec 80 §2.2). */
+public enum ListKind implements Coded {
+    INITIAL_CONFIG(0),
+    CHANGED_CONFIG(1),
+    MEMBERSHIP(2),
+    QUORUM(3);
+
+    private final int code;
+
+    ListKind(int code) {
+        this.code = code;
+    }
+
+    @Override
+    public int code() {
+        return code;
+    }
+}

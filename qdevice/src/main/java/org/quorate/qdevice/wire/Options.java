@@ -1,0 +1,231 @@
+package org.quorate.qdevice.wire;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
+import org.quorate.base.wire.SurrogateEscape;
+
+/**
+ * The body of a message, or of an entry in a node list (spec 80 §2.1). Options are written in the order in which they are added. Of one that is
+ * repeated the last counts, and one that is missing reads as zeros.
+ *
+ * <pre>
+ * offset  bytes
+ *      0      2  number of the option
+ *      2      2  length of the value
+ *      4      n  value
+ * </pre>
+ */
+public final class Options {
+    private static final int HEADER_BYTES = 4;
+
+    private record Entry(Option option, byte[] value) {}
+
+    private final List<Entry> entries = new ArrayList<>();
+    private @Nullable String defect;
+
+    // ---- reading
+
+    /** Never fails: reads up to the first {@link #defect}. */
+    public static Options of(byte[] message) {
+        return read(ByteBuffer.wrap(message).position(Framing.HEADER_BYTES), false);
+    }
+
+    private static Options read(ByteBuffer bytes, boolean isNested) {
+        Options options = new Options();
+        do {
+            options.defect = options.readOne(bytes, isNested);
+        } while (options.defect == null && bytes.hasRemaining());
+        return options;
+    }
+
+    private @Nullable String readOne(ByteBuffer bytes, boolean isNested) {
+        if (bytes.remaining() < HEADER_BYTES
+                || bytes.getChar(bytes.position() + Short.BYTES) > bytes.remaining() - HEADER_BYTES) {
+            return "Received inconsistent msg (tlv len > msg size)";
+        }
+        Option option = Coded.find(Option.class, bytes.getChar()).orElse(null);
+        byte[] value = new byte[bytes.getChar()];
+        bytes.get(value);
+        if (option == null
+                || (isNested
+                        && option != Option.NODE_ID
+                        && option != Option.DATA_CENTER
+                        && option != Option.NODE_STATE)) {
+            return null;
+        }
+        if (!option.allowsLength(value.length)) {
+            return "Received message with option with invalid length";
+        }
+        if (!option.allowsValue(value)
+                || (option == Option.NODE_INFO && node(value).id() == 0)) {
+            return "Received message with option with invalid value";
+        }
+        entries.add(new Entry(option, value));
+        return null;
+    }
+
+    /** With the id 0 if it is broken. */
+    private static NodeInfo node(byte[] value) {
+        Options inner = read(ByteBuffer.wrap(value), true);
+        return new NodeInfo(
+                inner.defect == null ? (int) inner.number(Option.NODE_ID) : 0,
+                (int) inner.number(Option.DATA_CENTER),
+                (int) inner.number(Option.NODE_STATE));
+    }
+
+    /** Why the message cannot be used, as a line of the log. */
+    public @Nullable String defect() {
+        return defect;
+    }
+
+    /** Whether all of them are there. */
+    public boolean has(Option... wanted) {
+        return Stream.of(wanted).allMatch(option -> entries.stream().anyMatch(entry -> entry.option == option));
+    }
+
+    private byte[] value(Option option) {
+        for (Entry entry : entries.reversed()) {
+            if (entry.option == option) {
+                return entry.value;
+            }
+        }
+        return new byte[option.bytes];
+    }
+
+    /** Unsigned. */
+    public long number(Option option) {
+        return new BigInteger(1, value(option)).longValue();
+    }
+
+    /** Of an option that is there, and whose range has been checked. */
+    public <E extends Enum<E> & Coded> E constant(Option option, Class<E> type) {
+        return Coded.find(type, number(option)).orElseThrow();
+    }
+
+    /** Whether a list of what is supported has it. */
+    public boolean lists(Option list, Coded constant) {
+        return ByteBuffer.wrap(value(list)).asCharBuffer().chars().anyMatch(code -> code == constant.code());
+    }
+
+    public String clusterName() {
+        return SurrogateEscape.decode(value(Option.CLUSTER_NAME));
+    }
+
+    public RingId ring() {
+        ByteBuffer bytes = ByteBuffer.wrap(value(Option.RING_ID));
+        return new RingId(bytes.getInt(), bytes.getLong());
+    }
+
+    public TieBreaker tieBreaker() {
+        ByteBuffer bytes = ByteBuffer.wrap(value(Option.TIE_BREAKER));
+        return new TieBreaker(bytes.get(), bytes.getInt());
+    }
+
+    public List<NodeInfo> nodes() {
+        return entries.stream()
+                .filter(entry -> entry.option == Option.NODE_INFO)
+                .map(entry -> node(entry.value))
+                .toList();
+    }
+
+    // ---- writing
+
+    public static Options numbered(long sequence) {
+        return new Options().with(Option.SEQUENCE, sequence);
+    }
+
+    /** The beginning of an answer: this one's sequence number, if it has one. */
+    public Options reply() {
+        return new Options().copy(Option.SEQUENCE, this);
+    }
+
+    /** If the other has it. */
+    public Options copy(Option option, Options other) {
+        return other.has(option) ? add(option, other.value(option)) : this;
+    }
+
+    public Options with(Option option, long number) {
+        return add(
+                option,
+                Arrays.copyOfRange(
+                        ByteBuffer.allocate(Long.BYTES).putLong(number).array(),
+                        Long.BYTES - option.bytes,
+                        Long.BYTES));
+    }
+
+    public Options with(Option option, boolean isOn) {
+        return with(option, isOn ? 1 : 0);
+    }
+
+    public Options with(Option option, Coded constant) {
+        return with(option, constant.code());
+    }
+
+    public Options withUnlessZero(Option option, long number) {
+        return number == 0 ? this : with(option, number);
+    }
+
+    public Options withAll(Option list, Coded[] constants) {
+        ByteBuffer bytes = ByteBuffer.allocate(constants.length * Short.BYTES);
+        for (Coded constant : constants) {
+            bytes.putShort((short) constant.code());
+        }
+        return add(list, bytes.array());
+    }
+
+    public Options withClusterName(String name) {
+        return add(Option.CLUSTER_NAME, name.getBytes(SurrogateEscape.CHARSET));
+    }
+
+    public Options withRing(RingId ring) {
+        return add(
+                Option.RING_ID,
+                ByteBuffer.allocate(RingId.BYTES)
+                        .putInt(ring.rep())
+                        .putLong(ring.seq())
+                        .array());
+    }
+
+    public Options withTieBreaker(TieBreaker tie) {
+        return with(Option.TIE_BREAKER, ((long) tie.mode() << Integer.SIZE) | Integer.toUnsignedLong(tie.nodeId()));
+    }
+
+    public Options withNodes(List<NodeInfo> nodes) {
+        for (NodeInfo node : nodes) {
+            add(
+                    Option.NODE_INFO,
+                    new Options()
+                            .with(Option.NODE_ID, node.id())
+                            .withUnlessZero(Option.DATA_CENTER, node.dataCenter())
+                            .withUnlessZero(Option.NODE_STATE, node.state())
+                            .body());
+        }
+        return this;
+    }
+
+    private Options add(Option option, byte[] value) {
+        entries.add(new Entry(option, value));
+        return this;
+    }
+
+    private byte[] body() {
+        ByteBuffer bytes = ByteBuffer.allocate(entries.stream()
+                .mapToInt(entry -> HEADER_BYTES + entry.value.length)
+                .sum());
+        entries.forEach(entry -> bytes.putShort((short) entry.option.code())
+                .putShort((short) entry.value.length)
+                .put(entry.value));
+        return bytes.array();
+    }
+
+    /** The whole message. */
+    public byte[] as(MessageKind kind) {
+        return Framing.message(kind.code(), body());
+    }
+}

@@ -1,0 +1,37 @@
+package org.quorate.qdevice.wire;
+
+/** What a server answers (spec 80 §6.1). */
+public enum Vote implements Coded {
+    ACK(1, "ACK"),
+    NACK(2, "NACK"),
+    ASK_LATER(3, "Ask later"),
+    WAIT_FOR_REPLY(4, "Wait for reply"),
+    NO_CHANGE(5, "No change");
+
+    private final int code;
+    private final String title;
+
+    Vote(int code, String title) {
+        this.code = code;
+        this.title = title;
+    }
+
+    @Override
+    public int code() {
+        return code;
+    }
+
+    public static Vote of(boolean isGranted) {
+        return isGranted ? ACK : NACK;
+    }
+
+    public boolean isDecision() {
+        return this == ACK || this == NACK;
+    }
+
+    /** As the tools print it. */
+    @Override
+    public String toString() {
+        return title;
+    }
+}

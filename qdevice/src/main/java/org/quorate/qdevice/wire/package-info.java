@@ -1,0 +1,5 @@
+/** Their messages (spec 80 §2). */
+@NullMarked
+package org.quorate.qdevice.wire;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,267 @@
+package org.quorate.qdevice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.base.RandomSource;
+import org.quorate.base.time.TimerQueue;
+import org.quorate.qdevice.server.Server;
+import org.quorate.qdevice.server.ServerSettings;
+import org.quorate.qdevice.server.ServerStatus;
+import org.quorate.qdevice.wire.Coded;
+import org.quorate.qdevice.wire.Framing;
+import org.quorate.qdevice.wire.MessageKind;
+import org.quorate.qdevice.wire.Options;
+import org.quorate.qdevice.wire.TlsMode;
+
+/** The server answers as corosync-qnetd did, byte for byte. */
+class RecordedServerTest {
+    private static final JsonNode SEQUENCES = Recorded.read("sequences");
+
+    private static final class Stage {
+        final TimerQueue timers = new TimerQueue();
+        final Server server = new Server(ServerSettings.of(TlsMode.UNSUPPORTED), timers, (_, _) -> {});
+        final Map<String, KeptConnection> connections = new HashMap<>();
+        final Map<String, Connection.Receiver> receivers = new HashMap<>();
+
+        KeptConnection to(String client) {
+            return connections.computeIfAbsent(client, _ -> new KeptConnection());
+        }
+
+        void send(String client, byte[] message) {
+            receivers
+                    .computeIfAbsent(client, _ -> server.accept(to(client), client))
+                    .onMessage(message.length > 32768 ? Arrays.copyOf(message, Framing.HEADER_BYTES) : message);
+        }
+
+        void close(String client) {
+            Connection.Receiver receiver = receivers.remove(client);
+            if (receiver != null && !to(client).isClosed) {
+                receiver.onClosed("");
+            }
+        }
+
+        /** Takes what was sent, as the recording client did. */
+        void collect(Map<String, List<String>> received, boolean confirms) {
+            while (connections.values().stream().anyMatch(connection -> !connection.sent.isEmpty())) {
+                connections.forEach((client, connection) -> connection.take().forEach(hex -> {
+                    received.computeIfAbsent(client, _ -> new ArrayList<>()).add(hex);
+                    byte[] message = HexFormat.of().parseHex(hex);
+                    if (confirms && Framing.kind(message) == MessageKind.VOTE_INFO.code()) {
+                        send(client, Options.of(message).reply().as(MessageKind.VOTE_INFO_REPLY));
+                    }
+                }));
+            }
+        }
+    }
+
+    @Test
+    void everyKindOfMessageIsReadAndWrittenAgain() {
+        assertThat(Recorded.read("messages")).isNotEmpty().allSatisfy(recorded -> {
+            byte[] message = Recorded.bytes(recorded.path("hex"));
+            MessageKind kind =
+                    Coded.find(MessageKind.class, Framing.kind(message)).orElseThrow();
+            assertThat(kind).hasToString(recorded.path("name").asText().split("/")[0]);
+            assertThat(Options.of(message).as(kind)).isEqualTo(message);
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> decisionsAndSequences() {
+        return Stream.concat(
+                        Stream.of("ffsplit", "lms", "2nodelms")
+                                .flatMap(name -> Recorded.read("decisions-" + name)
+                                        .path("scenarios")
+                                        .valueStream()),
+                        Recorded.read("sequences").valueStream())
+                .map(scenario -> dynamicTest(scenario.path("scenario").asText(), () -> {
+                    Stage stage = new Stage();
+                    scenario.path("steps").forEach(step -> replay(step, stage));
+                }));
+    }
+
+    private static void replay(JsonNode step, Stage stage) {
+        String node = step.at("/op/node").asText();
+        boolean confirms = step.path("received").findValue("from") != null;
+        Map<String, List<String>> received = new TreeMap<>();
+        for (JsonNode message : step.path("sent")) {
+            stage.send(node, Recorded.bytes(message));
+            stage.collect(received, confirms);
+        }
+        if (step.at("/op/op").asText().equals("tcp close")) {
+            stage.close(node);
+        }
+        Recorded.advance(stage.timers, step.at("/op/seconds").asDouble());
+        stage.collect(received, confirms);
+        assertThat(received)
+                .as(step.path("op").toString())
+                .isEqualTo(step.path("received")
+                        .valueStream()
+                        .filter(message -> message.has("to"))
+                        .collect(Collectors.groupingBy(
+                                message -> message.path("to").asText(),
+                                Collectors.mapping(
+                                        message -> message.path("hex").asText(), Collectors.toList()))));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> protocolErrors() {
+        JsonNode probes = Recorded.read("protocol-errors");
+        JsonNode resident = probes.valueStream()
+                .filter(probe -> probe.path("probe").asText().equals("duplicate node id"))
+                .findFirst()
+                .orElseThrow();
+        return probes.valueStream()
+                .map(probe -> dynamicTest(probe.path("probe").asText(), () -> {
+                    Stage stage = new Stage();
+                    resident.path("steps").forEach(step -> stage.send("resident", Recorded.bytes(step.path("send"))));
+                    for (JsonNode step : probe.path("steps")) {
+                        stage.send("probe", Recorded.bytes(step.path("send")));
+                        assertThat(stage.to("probe").take())
+                                .isEqualTo(step.path("reply")
+                                        .valueStream()
+                                        .map(reply -> reply.path("hex").asText())
+                                        .toList());
+                        assertThat(stage.to("probe").isClosed)
+                                .isEqualTo(step.path("closed_by_server").asBoolean());
+                    }
+                }));
+    }
+
+    /** Of running clusters: those that have the beginning of their connections, and no TLS. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2nodelms",
+                "ffsplit2",
+                "ffsplit4-form",
+                "ffsplit4-heuristics",
+                "ffsplit4-highest-nokap",
+                "ffsplit4-kap-off",
+                "ffsplit4-kap-on",
+                "lms2-cut",
+                "lms4",
+                "test4",
+                "tie-breaker-mismatch"
+            })
+    void capture(String name) {
+        List<JsonNode> requests = new ArrayList<>();
+        Map<String, String> answers = new HashMap<>();
+        for (JsonNode event : Recorded.read("captures/" + name + ".messages")) {
+            if (event.has("hex") && event.path("dir").asText().equals("S>C")) {
+                answers.merge(event.path("client").asText(), event.path("hex").asText(), String::concat);
+            } else if (event.has("hex") || event.path("event").asText().equals("FIN")) {
+                requests.add(event);
+            }
+        }
+        // A capture does not show in which order the server read what came together: a request may overtake those of
+        // other clients.
+        for (int right = answeredAlike(requests, answers);
+                right <= requests.size();
+                right = answeredAlike(requests, answers)) {
+            int before = right;
+            requests = otherOrders(requests, right)
+                    .filter(order -> answeredAlike(order, answers) > before)
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("request " + before + " is answered otherwise"));
+        }
+    }
+
+    /** With one request near this place moved back, by up to 10 ms. */
+    private static Stream<List<JsonNode>> otherOrders(List<JsonNode> requests, int place) {
+        List<List<JsonNode>> orders = new ArrayList<>();
+        for (int from = Math.max(0, place - 4); from <= place; from++) {
+            for (int to = from + 1;
+                    to < requests.size()
+                            && !requests.get(to)
+                                    .path("client")
+                                    .equals(requests.get(from).path("client"))
+                            && requests.get(to).path("t").asDouble()
+                                            - requests.get(from).path("t").asDouble()
+                                    < 0.01;
+                    to++) {
+                orders.add(new ArrayList<>(requests));
+                Collections.rotate(orders.getLast().subList(from, to + 1), -1);
+            }
+        }
+        return orders.stream();
+    }
+
+    /** How many requests get the recorded answers; one more than there are if no answer is missing either. */
+    private static int answeredAlike(List<JsonNode> requests, Map<String, String> answers) {
+        Stage stage = new Stage();
+        Map<String, String> given = new HashMap<>();
+        for (int index = 0; index < requests.size(); index++) {
+            JsonNode event = requests.get(index);
+            Recorded.advance(stage.timers, event.path("t").asDouble() - stage.timers.nowNanos() / 1e9);
+            if (event.has("hex")) {
+                stage.send(event.path("client").asText(), Recorded.bytes(event.path("hex")));
+            } else {
+                stage.close(event.path("client").asText());
+            }
+            stage.connections.forEach(
+                    (client, connection) -> given.merge(client, String.join("", connection.take()), String::concat));
+            if (!given.entrySet().stream()
+                    .allMatch(each -> answers.getOrDefault(each.getKey(), "").startsWith(each.getValue()))) {
+                return index;
+            }
+        }
+        return requests.size() + (given.equals(answers) ? 1 : 0);
+    }
+
+    /** Damaged requests at any point of a conversation are answered, and leave nothing behind. */
+    @Property
+    void noRequestEndsTheServer(@ForAll long seed) {
+        RandomSource random = RandomSource.seeded(seed);
+        Stage stage = new Stage();
+        for (JsonNode step : SEQUENCES.path(random.nextInt(SEQUENCES.size())).path("steps")) {
+            String node = step.at("/op/node").asText();
+            for (JsonNode hex : step.path("sent")) {
+                byte[] message = Recorded.bytes(hex);
+                while (random.nextInt(4) == 0) {
+                    message[random.nextInt(message.length)] = (byte) random.nextInt(random.nextInt(2) == 0 ? 24 : 256);
+                }
+                if (!stage.to(node).isClosed) {
+                    stage.send(node, message);
+                }
+                Recorded.advance(stage.timers, 0.3);
+            }
+        }
+        Recorded.advance(stage.timers, 200);
+        assertThat(ServerStatus.summary(stage.server, false)).endsWith("clients:\t\t0\nConnected clusters:\t\t0\n");
+        assertThat(stage.timers.nextDeadlineNanos()).isEqualTo(TimerQueue.NEVER);
+    }
+
+    @Test
+    void idleConnectionsGiveWayAndMembersDoNot() {
+        Server server = new Server(
+                new ServerSettings("*", 5403, TlsMode.UNSUPPORTED, true, 1, AdvancedSettings.ofServer()),
+                new TimerQueue(),
+                (_, _) -> {});
+        KeptConnection idle = new KeptConnection();
+        server.accept(idle, "idle");
+        assertThat(server.makeRoom()).isTrue();
+        assertThat(idle.isClosed).isTrue();
+        Connection.Receiver member = server.accept(new KeptConnection(), "member");
+        SEQUENCES.at("/0/steps/0/sent").forEach(hex -> member.onMessage(Recorded.bytes(hex)));
+        assertThat(server.makeRoom()).isFalse();
+    }
+}

@@ -1,0 +1,62 @@
+package org.quorate.qnet;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.quorate.client.Cluster;
+import org.quorate.client.ClusterException;
+import org.quorate.client.Group;
+import org.quorate.client.GroupChange;
+import org.quorate.client.GroupListener;
+import org.quorate.client.GroupMessage;
+import org.quorate.client.Member;
+import org.quorate.qdevice.device.Device;
+import org.quorate.qnet.process.Loop;
+
+/** A device's membership in {@link Device#GROUP}. Joining and sending wait for the ring, which may wait for the device, so a thread of their own does both. */
+final class DeviceGroup implements GroupListener {
+    private final BlockingQueue<byte[]> unsent = new ArrayBlockingQueue<>(1000);
+    private final Device device;
+    private final Loop loop;
+    private final Consumer<ClusterException> end;
+
+    DeviceGroup(Device device, Loop loop, Consumer<ClusterException> end) {
+        this.device = device;
+        this.loop = loop;
+        this.end = end;
+    }
+
+    void join(Cluster cluster) {
+        Thread.ofPlatform().daemon().name("group").start(() -> {
+            try (Group group = cluster.join(Device.GROUP, this)) {
+                while (true) {
+                    group.send(unsent.take());
+                }
+            } catch (ClusterException | InterruptedException e) {
+                end.accept(new ClusterException("Can't reach the other devices: " + e.getMessage(), e));
+            }
+        });
+    }
+
+    void send(byte[] message) {
+        // a choice that lacks a message is begun anew
+        boolean _ = unsent.offer(message);
+    }
+
+    @Override
+    public void onMessage(GroupMessage message) {
+        loop.tell(() -> device.onGroupMessage(message.sender().nodeId(), message.content()));
+    }
+
+    @Override
+    public void onChange(GroupChange change) {
+        loop.tell(() ->
+                device.onGroup(change.members().stream().map(Member::nodeId).collect(Collectors.toSet())));
+    }
+
+    @Override
+    public void onLost(ClusterException cause) {
+        end.accept(cause);
+    }
+}

@@ -1,0 +1,111 @@
+package org.quorate.qnet;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.quorate.base.log.Level;
+import org.quorate.posix.process.Subprocess;
+import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.LineLog;
+import org.quorate.qdevice.SettingText;
+import org.quorate.qdevice.wire.Heuristics;
+import org.quorate.qnet.process.Loop;
+
+/** Runs the operator's commands (spec 80 §7). They are started by another thread, since a program on a hanging disk would hold the loop. */
+final class HeuristicsProcesses {
+    private static final class Run {
+        final CompletableFuture<Boolean> isOver = new CompletableFuture<>();
+        int passed;
+    }
+
+    private final AdvancedSettings settings;
+    private final Loop loop;
+    private final LineLog log;
+    private final Semaphore places;
+    private final Set<Process> alive = ConcurrentHashMap.newKeySet();
+    private Run current = new Run();
+
+    HeuristicsProcesses(AdvancedSettings settings, Loop loop, LineLog log) {
+        this.settings = settings;
+        this.loop = loop;
+        this.log = log;
+        places = new Semaphore(settings.number("heuristics_max_processes"));
+    }
+
+    void start(Map<String, String> commands, Consumer<Heuristics> result) {
+        Run run = new Run();
+        current = run;
+        commands.forEach((name, line) -> Thread.ofPlatform()
+                .daemon()
+                .name("heuristics")
+                .start(() -> {
+                    boolean passes = passes(name, SettingText.words(line), run);
+                    loop.execute(() -> {
+                        if (!run.isOver.isDone() && (!passes || ++run.passed == commands.size())) {
+                            run.isOver.complete(true);
+                            result.accept(passes ? Heuristics.PASS : Heuristics.FAIL);
+                        }
+                    });
+                }));
+    }
+
+    private boolean passes(String name, List<String> words, Run run) {
+        String subject = "worker: process " + name;
+        if (words.isEmpty() || !(words.getFirst().contains("/") || settings.isOn("heuristics_use_execvp"))) {
+            log.log(Level.WARNING, subject + " cannot be started: give the program's whole path");
+            return false;
+        }
+        if (!places.tryAcquire()) {
+            log.log(Level.WARNING, subject + " cannot be started: too many earlier ones have not ended");
+            return false;
+        }
+        try {
+            int status = await(
+                    Subprocess.builder(words)
+                            .redirectInput(new File("/dev/null"))
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .redirectErrorStream(true)
+                            .start(),
+                    run);
+            log.log(status == 0 ? Level.DEBUG : Level.WARNING, subject + " finished with status " + status);
+            return status == 0;
+        } catch (IOException | InterruptedException e) {
+            log.log(Level.WARNING, subject + " cannot be started: " + e.getMessage());
+            return false;
+        } finally {
+            places.release();
+        }
+    }
+
+    /** One that outlives its run gets SIGTERM after an interval, then SIGKILL. */
+    private int await(Process process, Run run) throws InterruptedException {
+        alive.add(process);
+        Object _ = CompletableFuture.anyOf(process.onExit(), run.isOver).join();
+        for (int signals = 0;
+                !process.waitFor(settings.number("heuristics_kill_list_interval"), TimeUnit.MILLISECONDS);
+                signals++) {
+            if (signals == 0) {
+                process.destroy();
+            } else {
+                process.destroyForcibly();
+            }
+        }
+        alive.remove(process);
+        return process.exitValue();
+    }
+
+    void abandon() {
+        current.isOver.complete(true);
+    }
+
+    void killAll() {
+        alive.forEach(Process::destroyForcibly);
+    }
+}

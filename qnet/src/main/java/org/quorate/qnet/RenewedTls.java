@@ -1,0 +1,46 @@
+package org.quorate.qnet;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.quorate.base.log.Level;
+import org.quorate.qdevice.LineLog;
+import org.quorate.qnet.certificates.NssStore;
+import org.quorate.qnet.certificates.Tls;
+import org.quorate.qnet.process.DaemonLog;
+
+/** The TLS of a store whose certificate is looked at every day, and renewed in time. Open connections stay as they are. */
+final class RenewedTls {
+    @FunctionalInterface
+    interface Renewal {
+        void run() throws IOException;
+    }
+
+    private volatile Tls current;
+
+    RenewedTls(NssStore store, String nickname, boolean isServer, LineLog log, Renewal renewal) throws IOException {
+        current = store.open(nickname, isServer);
+        Thread.ofPlatform().daemon().name("renewal").start(() -> {
+            while (true) {
+                try {
+                    if (store.isDueForRenewal(nickname, Instant.now())) {
+                        renewal.run();
+                        current = store.open(nickname, isServer);
+                        log.log(Level.NOTICE, "Renewed the certificate in " + store.directory());
+                    }
+                } catch (IOException e) {
+                    log.log(
+                            Level.WARNING,
+                            "Can't renew the certificate '" + nickname + "'; the next try is tomorrow: "
+                                    + DaemonLog.reason(e));
+                }
+                LockSupport.parkNanos(TimeUnit.DAYS.toNanos(1));
+            }
+        });
+    }
+
+    Tls current() {
+        return current;
+    }
+}

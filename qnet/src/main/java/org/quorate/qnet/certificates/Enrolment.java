@@ -1,0 +1,129 @@
+package org.quorate.qnet.certificates;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.List;
+import javax.net.ssl.SSLSocket;
+import org.quorate.qdevice.StatusLines;
+import org.quorate.qdevice.device.DeviceSettings;
+import org.quorate.qdevice.wire.Framing;
+import org.quorate.qdevice.wire.MessageKind;
+import org.quorate.qdevice.wire.Option;
+import org.quorate.qdevice.wire.Options;
+import org.quorate.qdevice.wire.TlsMode;
+
+/**
+ * A cluster's request for a certificate. It is Quorate's own message, sent in the place of Init (spec 80 §17).
+ *
+ * @param secret of an invitation; empty to renew the certificate that the connection has shown
+ * @param request PKCS#10 in DER
+ */
+public record Enrolment(String cluster, String secret, byte[] request) {
+    public static final int REQUEST = 0x5100;
+    public static final int CERTIFICATE = 0x5101;
+    public static final int REFUSAL = 0x5102;
+    private static final int PATIENCE_MILLIS = 15_000;
+    private static final int MAX_BYTES = 32768;
+
+    public static Enrolment decode(byte[] message) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(Framing.body(message)));
+        return new Enrolment(in.readUTF(), in.readUTF(), in.readAllBytes());
+    }
+
+    /**
+     * Makes a store with the cluster's certificate.
+     *
+     * @return the authority's certificate
+     */
+    public static byte[] redeem(QnetdInvitation invitation, NodeStore node) throws IOException {
+        Tls pinned = new Tls(
+                null,
+                chain -> chain.stream()
+                        .skip(1)
+                        .filter(each -> fingerprint(each).equals(invitation.authority()))
+                        .toList());
+        try (Socket socket = MessageStream.connect(invitation.server(), 0, PATIENCE_MILLIS)) {
+            SSLSocket tls = greet(socket, invitation.cluster(), pinned, Authority.SERVER_NAME);
+            byte[] authority =
+                    List.of(tls.getSession().getPeerCertificates()).getLast().getEncoded();
+            node.create(authority, _ -> {});
+            node.complete(new Enrolment(
+                            invitation.cluster(),
+                            invitation.secret(),
+                            Files.readAllBytes(node.request(invitation.cluster())))
+                    .submit(tls));
+            return authority;
+        } catch (CertificateException e) {
+            throw new IOException("the authority's certificate is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    /** Each node does so for itself. The key stays. */
+    public static void renew(DeviceSettings settings, int server) throws IOException {
+        NssStore store = NodeStore.of(settings.advanced, server).store();
+        String nickname = settings.advanced.text("net_nss_client_cert_nickname");
+        Tls own = store.open(nickname, false);
+        try (Socket socket = MessageStream.connect(settings.servers.get(server), settings.ipVersion, PATIENCE_MILLIS)) {
+            SSLSocket tls = greet(socket, settings.cluster, own, settings.advanced.text("net_nss_qnetd_cn"));
+            store.importCertificate(
+                    nickname, "u,u,u", new Enrolment(settings.cluster, "", store.renewalRequest(nickname)).submit(tls));
+        }
+    }
+
+    static SSLSocket greet(Socket socket, String cluster, Tls tls, String serverName) throws IOException {
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.getOutputStream()
+                .write(Options.numbered(1).withClusterName(cluster).as(MessageKind.PREINIT));
+        if (Options.of(MessageStream.read(socket.getInputStream(), MAX_BYTES)).number(Option.TLS)
+                == TlsMode.UNSUPPORTED.code()) {
+            throw new IOException("it is no qnetd, or runs without TLS");
+        }
+        socket.getOutputStream().write(Options.numbered(2).as(MessageKind.START_TLS));
+        return tls.asClient(socket, serverName);
+    }
+
+    byte[] submit(SSLSocket tls) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(body);
+        out.writeUTF(cluster);
+        out.writeUTF(secret);
+        out.write(request);
+        tls.getOutputStream().write(Framing.message(REQUEST, body.toByteArray()));
+        byte[] answer = MessageStream.read(tls.getInputStream(), MAX_BYTES);
+        return switch (Framing.kind(answer)) {
+            case CERTIFICATE -> Framing.body(answer);
+            case REFUSAL -> throw new IOException(StatusLines.printable(new String(Framing.body(answer), UTF_8)));
+            default -> throw new IOException("that qnetd is not Quorate's, and signs only by corosync-qnetd-certutil");
+        };
+    }
+
+    static String fingerprint(X509Certificate certificate) {
+        return sha256(certificate.getPublicKey().getEncoded());
+    }
+
+    static String sha256(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException everyJavaHasIt) {
+            throw new IllegalStateException(everyJavaHasIt);
+        }
+    }
+
+    static String randomWord() {
+        return "%040x".formatted(new BigInteger(160, new SecureRandom()));
+    }
+}

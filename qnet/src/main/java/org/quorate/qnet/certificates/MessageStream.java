@@ -1,0 +1,72 @@
+package org.quorate.qnet.certificates;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.qdevice.device.ServerAddress;
+import org.quorate.qdevice.wire.Framing;
+
+/** Messages on a socket, for threads that may wait. */
+public final class MessageStream {
+    private MessageStream() {}
+
+    /**
+     * Tries each address of the host.
+     *
+     * @param ipVersion 4 or 6; 0 for either
+     */
+    public static Socket connect(ServerAddress server, int ipVersion, long patienceMillis) throws IOException {
+        List<InetAddress> addresses = addresses(server.host(), ipVersion);
+        for (Iterator<InetAddress> rest = addresses.iterator(); ; ) {
+            Socket socket = new Socket(java.net.Proxy.NO_PROXY);
+            try {
+                socket.connect(new InetSocketAddress(rest.next(), server.port()), (int)
+                        Math.ceilDiv(patienceMillis, addresses.size()));
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                if (!rest.hasNext()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** One or more. */
+    public static List<InetAddress> addresses(String host, int ipVersion) throws UnknownHostException {
+        List<InetAddress> found = Stream.of(InetAddress.getAllByName(host))
+                .filter(address -> ipVersion != (address instanceof Inet4Address ? 6 : 4))
+                .toList();
+        if (found.isEmpty()) {
+            throw new UnknownHostException(host + " has no address of IPv" + ipVersion);
+        }
+        return found;
+    }
+
+    /** Reads no byte more. Of a message that is too long it skips the body, and returns the header. */
+    public static byte[] read(InputStream in, int maxBytes) throws IOException {
+        byte[] header = exactly(in, Framing.HEADER_BYTES);
+        long body = Framing.length(header) - Framing.HEADER_BYTES;
+        if (Framing.length(header) > maxBytes) {
+            in.skipNBytes(body);
+            return header;
+        }
+        return Framing.message(Framing.kind(header), exactly(in, (int) body));
+    }
+
+    private static byte[] exactly(InputStream in, int length) throws IOException {
+        byte[] bytes = in.readNBytes(length);
+        if (bytes.length < length) {
+            throw new EOFException("the other end has closed the connection");
+        }
+        return bytes;
+    }
+}

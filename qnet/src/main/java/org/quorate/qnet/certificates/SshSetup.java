@@ -1,0 +1,96 @@
+package org.quorate.qnet.certificates;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.quorate.posix.process.Subprocess;
+import org.quorate.qdevice.StatusLines;
+
+/** The originals' way to their certificates: root's ssh to the server and to each node (spec 80 §5.4, spec 70 §1.12). Either may run the originals. */
+public record SshSetup(String cluster, Remote server, List<Remote> nodes, Consumer<String> progress) {
+    /** @param ssh the command up to what is run there; {@code sh -c} for this machine */
+    public record Remote(String name, List<String> ssh) {
+        public static Remote at(String host) {
+            return new Remote(host, List.of("ssh", "-o", "ConnectTimeout=10", "-l", "root", "--", host));
+        }
+
+        /** A line of its shell. Returns what it prints. */
+        public byte[] run(String line, byte[] input) throws IOException {
+            Subprocess.Ending ending = Subprocess.run(
+                    new ProcessBuilder(
+                            Stream.concat(ssh.stream(), Stream.of(line)).toList()),
+                    input);
+            if (ending.status() != 0) {
+                throw new IOException("command '" + line + "' on " + name + " failed: exit code " + ending.status()
+                        + '\n' + ending.errors());
+            }
+            return ending.output();
+        }
+
+        public byte[] run(String line) throws IOException {
+            return run(line, new byte[0]);
+        }
+
+        public boolean has(Path path) throws IOException {
+            return run("if test -e " + quoted(path) + "; then echo yes; fi").length > 0;
+        }
+
+        byte[] read(Path file) throws IOException {
+            return run("cat " + quoted(file));
+        }
+
+        /** The file is readable by root alone, and has no name that others could guess. */
+        byte[] runOnFile(String line, byte[] content) throws IOException {
+            return run("f=$(mktemp) && trap 'rm -f $f' EXIT && cat >$f && " + line + " -c $f", content);
+        }
+    }
+
+    private static final String ON_NODE = "corosync-qdevice-net-certutil";
+
+    /** No node may have a store yet. */
+    public void run() throws IOException {
+        Path exported = Authority.USUAL.store().file(Authority.EXPORTED);
+        Remote first = nodes.getFirst();
+        heading("initializing qnetd server");
+        show("", server.run("test -e " + exported + " || corosync-qnetd-certutil -i"));
+        heading("copying CA cert and initializing on all nodes");
+        onEach(nodes, "-i", server.read(exported));
+        heading("generating cert request");
+        show("", first.run(ON_NODE + " -r -n " + quoted(cluster)));
+        heading("copying exported cert request to qnetd server");
+        byte[] request = first.read(NodeStore.USUAL.store().file(NodeStore.REQUEST));
+        heading("sign and export cluster cert");
+        show("", server.runOnFile("corosync-qnetd-certutil -s -n " + quoted(cluster), request));
+        heading("copy exported CRT");
+        byte[] certificate = server.read(Authority.USUAL.certificateOf(cluster));
+        heading("import certificate");
+        show("", first.runOnFile(ON_NODE + " -M", certificate));
+        heading("copy and import pk12 cert to all nodes");
+        onEach(
+                nodes.subList(1, nodes.size()),
+                "-m",
+                first.read(NodeStore.USUAL.store().file(NodeStore.IDENTITY)));
+    }
+
+    private void onEach(List<Remote> some, String option, byte[] file) throws IOException {
+        for (Remote node : some) {
+            show("node '" + node.name + "': ", node.runOnFile(ON_NODE + ' ' + option, file));
+        }
+    }
+
+    public void heading(String text) {
+        progress.accept("\nINFO: " + text);
+    }
+
+    private void show(String prefix, byte[] output) {
+        new String(output, UTF_8).lines().forEach(line -> progress.accept(prefix + StatusLines.printable(line)));
+    }
+
+    private static String quoted(Object word) {
+        return "'" + word.toString().replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,157 @@
+package org.quorate.qnet.certificates;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** One end's TLS (spec 80 §5.1, §5.5). */
+public final class Tls {
+    private static final int DNS_NAME = 2;
+
+    static {
+        // The original's client names the server "Qnetd Server", which Java refuses as a host's name. This is read once
+        // in a process.
+        System.setProperty("jdk.tls.server.disableExtensions", "server_name");
+    }
+
+    /** @param chain the own certificate first */
+    record Identity(PrivateKey key, List<X509Certificate> chain) {}
+
+    private final SSLContext context;
+
+    /** @param authorities those to trust, given the other end's chain */
+    Tls(@Nullable Identity own, UnaryOperator<List<X509Certificate>> authorities) throws IOException {
+        try {
+            KeyStore keys = KeyStore.getInstance("JKS");
+            keys.load(null, null);
+            if (own != null) {
+                keys.setKeyEntry("own", own.key, new char[0], own.chain.toArray(X509Certificate[]::new));
+            }
+            KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
+            factory.init(keys, new char[0]);
+            context = SSLContext.getInstance("TLS");
+            context.init(factory.getKeyManagers(), new TrustManager[] {new Trust(authorities)}, null);
+            context.getServerSessionContext().setSessionCacheSize(1);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("Can't use the certificate and its key: " + e.getMessage(), e);
+        }
+    }
+
+    /** A client without a certificate gets through the handshake, so that it can show an {@link Enrolment}. */
+    public SSLSocket asServer(Socket socket, boolean asksForCertificate) throws IOException {
+        SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, null, true);
+        tls.setWantClientAuth(asksForCertificate);
+        tls.startHandshake();
+        return tls;
+    }
+
+    public SSLSocket asClient(Socket socket, String serverName) throws IOException {
+        // without host and port no session is resumed
+        SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, "qnetd", -1, true);
+        tls.startHandshake();
+        if (peerOf(tls)
+                .filter(certificate -> bearsName(certificate, serverName))
+                .isEmpty()) {
+            throw new IOException("Server certificate verification failure. It is not for '" + serverName + "'");
+        }
+        return tls;
+    }
+
+    public static Optional<X509Certificate> peerOf(SSLSocket tls) {
+        try {
+            return Optional.of((X509Certificate) tls.getSession().getPeerCertificates()[0]);
+        } catch (SSLPeerUnverifiedException none) {
+            return Optional.empty();
+        }
+    }
+
+    /** By its DNS names if it has any, else by its common name. There are no wildcards. */
+    public static boolean bearsName(X509Certificate certificate, String name) {
+        try {
+            List<String> names = Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(entry -> entry.getFirst().equals(DNS_NAME))
+                    .map(entry -> entry.get(1).toString())
+                    .toList();
+            if (!names.isEmpty()) {
+                return names.stream().anyMatch(name::equalsIgnoreCase);
+            }
+        } catch (CertificateException unreadable) {
+            return false;
+        }
+        // RFC 2253: commas part the names, a backslash protects a character
+        return Pattern.compile("(?:\\\\.|[^\\\\,])++")
+                .matcher(certificate.getSubjectX500Principal().getName())
+                .results()
+                .map(MatchResult::group)
+                .filter(part -> part.startsWith("CN="))
+                .limit(1)
+                .anyMatch(part -> part.replaceAll("\\\\(.)", "$1").equalsIgnoreCase("CN=" + name));
+    }
+
+    private record Trust(UnaryOperator<List<X509Certificate>> authorities) implements X509TrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            validate(List.of(chain), Date.from(Instant.now()));
+        }
+
+        /** Whatever the time, as the original does: a wrong clock must not cost the vote. */
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            validate(List.of(chain), chain[0].getNotBefore());
+        }
+
+        private void validate(List<X509Certificate> chain, Date at) throws CertificateException {
+            List<X509Certificate> trusted = authorities.apply(chain);
+            try {
+                PKIXParameters rules = new PKIXParameters(trusted.stream()
+                        .map(authority -> new TrustAnchor(authority, null))
+                        .collect(Collectors.toSet()));
+                rules.setRevocationEnabled(false);
+                rules.setDate(at);
+                CertPathValidator.getInstance("PKIX")
+                        .validate(
+                                CertificateFactory.getInstance("X.509")
+                                        .generateCertPath(chain.stream()
+                                                .takeWhile(each -> !trusted.contains(each))
+                                                .toList()),
+                                rules);
+            } catch (GeneralSecurityException e) {
+                throw new CertificateException(
+                        "The other end's certificate is of another authority, or is not valid now (" + e.getMessage()
+                                + ')',
+                        e);
+            }
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return authorities.apply(List.of()).toArray(X509Certificate[]::new);
+        }
+    }
+}

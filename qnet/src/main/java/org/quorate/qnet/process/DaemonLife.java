@@ -1,0 +1,73 @@
+package org.quorate.qnet.process;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.quorate.base.log.Level;
+import org.quorate.client.ClusterException;
+import org.quorate.posix.Errno;
+import org.quorate.posix.file.LockFile;
+import org.quorate.posix.local.SystemdNotify;
+import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.UnusableSetting;
+
+/** From the pid file to the exit status (spec 80 §8.1, §12). */
+public final class DaemonLife {
+    /** Set by the launcher if it has put the process into the background, and waits for a word on the standard output. */
+    public static final boolean IS_DETACHED = Boolean.getBoolean("org.quorate.detached");
+
+    /** A device or a server that runs. */
+    public interface Work extends ToolSocket.Commands, Closeable {}
+
+    /** Starts one. */
+    @FunctionalInterface
+    public interface Start {
+        Work on(Loop loop, DaemonLog log) throws IOException, UnusableSetting;
+    }
+
+    private DaemonLife() {}
+
+    /** The caller ends the process by {@link Runtime#halt}: a signal's status must not take the place of the one returned. */
+    public static int run(AdvancedSettings settings, DaemonLog log, Start start) {
+        Loop loop = new Loop();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            loop.stop(0);
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(10));
+        }));
+        try (LockFile _ = lock(Path.of(settings.text("lock_file")));
+                Work work = start.on(loop, log);
+                ToolSocket _ = new ToolSocket(settings, loop, log, work)) {
+            SystemdNotify systemd = SystemdNotify.fromEnvironment();
+            systemd.ready();
+            systemd.feedWatchdog(
+                    loop, failure -> log.log(Level.WARNING, "Can't feed systemd's watchdog: " + failure.getMessage()));
+            if (IS_DETACHED) {
+                System.out.println("ready");
+                org.quorate.posix.process.Session.redirectStandardStreams();
+            }
+            return loop.run();
+        } catch (IOException | UnusableSetting | ClusterException | InterruptedException e) {
+            log.log(Level.CRIT, DaemonLog.reason(e));
+        } catch (RuntimeException e) {
+            log.log(Level.CRIT, "Internal error, please report it: " + e + ' ' + Arrays.toString(e.getStackTrace()));
+        }
+        return 1;
+    }
+
+    private static LockFile lock(Path file) throws IOException {
+        Files.createDirectories(
+                file.toAbsolutePath().resolveSibling(""),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
+        return switch (LockFile.acquire(file)) {
+            case LockFile.Outcome.Acquired acquired -> acquired.lock();
+            case LockFile.Outcome.AlreadyRunning _ -> throw new IOException("Another instance is running");
+            case LockFile.Outcome.Failed failed ->
+                throw new IOException("Can't acquire lock " + file + ": " + Errno.text(failed.errno()));
+        };
+    }
+}

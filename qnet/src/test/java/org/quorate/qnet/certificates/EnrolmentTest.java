@@ -1,0 +1,145 @@
+package org.quorate.qnet.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.device.DeviceSettings;
+import org.quorate.qdevice.wire.Option;
+import org.quorate.qdevice.wire.Options;
+import org.quorate.qdevice.wire.TlsMode;
+import org.quorate.qnet.RunningServer;
+
+@Timeout(180)
+class EnrolmentTest {
+    private static final String OWN = "Cluster Cert";
+
+    @BeforeAll
+    static void nssIsInstalled() {
+        assumeTrue(Files.exists(Path.of("/usr/bin/certutil")), "it needs the package libnss3-tools");
+    }
+
+    @Test
+    void anInvitationGivesOneClusterOneCertificateWhichItCanRenew(@TempDir Path work) throws Exception {
+        Authority authority = new Authority(new NssStore(work.resolve("server")));
+        authority.create(true, _ -> {});
+        shorten(authority, authority.store(), "QNetd Cert");
+        authority.renew("QNetd Cert");
+        assertThat(authority.store().isDueForRenewal("QNetd Cert", Instant.now()))
+                .isFalse();
+        try (RunningServer server =
+                new RunningServer(TlsMode.REQUIRED, authority.store().directory())) {
+            Instant later = Instant.now().plusSeconds(600);
+            QnetdInvitation invitation = QnetdInvitation.parse(
+                    authority.invite("lab", server.address, later).word());
+            NodeStore node = new NodeStore(new NssStore(work.resolve("node")));
+            assertThatThrownBy(() -> Enrolment.redeem(
+                            new QnetdInvitation("lab", server.address, "0".repeat(64), invitation.secret()), node))
+                    .hasMessageContaining("of another authority");
+            Enrolment.redeem(invitation, node);
+
+            Tls member = node.store().open(OWN, false);
+            Tls stranger = node.store().open("none", false);
+            assertThat(admits(server, member, "LAB")).isTrue();
+            assertThat(admits(server, member, "other")).isFalse();
+            assertThat(admits(server, stranger, "lab")).isFalse();
+
+            byte[] request = node.store().renewalRequest(OWN);
+            for (String secret : List.of(
+                    "",
+                    invitation.secret(),
+                    authority.invite("lab", server.address, Instant.EPOCH).secret(),
+                    authority.invite("other", server.address, later).secret())) {
+                assertRefused(server, stranger, new Enrolment("lab", secret, request), "has expired or has been used");
+            }
+            assertRefused(server, member, new Enrolment("other", "", request), "has expired or has been used");
+            assertRefused(
+                    server,
+                    member,
+                    new Enrolment("lab", "", node.store().certutil(new byte[0], "-R", "-k", OWN, "-s", "CN=other")),
+                    "more than the name");
+            assertRefused(
+                    server,
+                    member,
+                    new Enrolment(
+                            "lab",
+                            "",
+                            node.store().certutil(new byte[0], "-R", "-k", OWN, "-s", "CN=lab", "-8", "other")),
+                    "more than the name");
+
+            shorten(authority, node.store(), OWN);
+            AdvancedSettings advanced = AdvancedSettings.ofDevice();
+            advanced.set("net_nss_db_dir=" + node.store().directory(), _ -> {});
+            Enrolment.renew(
+                    new DeviceSettings(
+                            Map.of(
+                                    "quorum.device.model",
+                                    "net",
+                                    "totem.cluster_name",
+                                    "lab",
+                                    "quorum.device.net.host",
+                                    "127.0.0.1",
+                                    "quorum.device.net.port",
+                                    "" + server.address.port()),
+                            advanced),
+                    0);
+            assertThat(node.store().isDueForRenewal(OWN, Instant.now())).isFalse();
+            assertThat(admits(server, node.store().open(OWN, false), "lab")).isTrue();
+        }
+    }
+
+    /** To one that has two of its twelve months left. */
+    private static void shorten(Authority authority, NssStore store, String nickname) throws IOException {
+        byte[] old = authority
+                .store()
+                .certutil(
+                        store.renewalRequest(nickname),
+                        "-C",
+                        "-c",
+                        NssStore.AUTHORITY,
+                        "-m",
+                        "" + nickname.length(),
+                        "-w",
+                        "-10",
+                        "-v",
+                        "12");
+        store.certutil(new byte[0], "-D", "-n", nickname);
+        store.importCertificate(nickname, "u,u,u", old);
+        assertThat(store.isDueForRenewal(nickname, Instant.now())).isTrue();
+    }
+
+    private static void assertRefused(RunningServer server, Tls tls, Enrolment enrolment, String reason)
+            throws IOException {
+        try (Socket socket = MessageStream.connect(server.address, 0, 10_000)) {
+            assertThatThrownBy(() ->
+                            enrolment.submit(Enrolment.greet(socket, enrolment.cluster(), tls, Authority.SERVER_NAME)))
+                    .hasMessageContaining(reason);
+        }
+    }
+
+    private static boolean admits(RunningServer server, Tls tls, String cluster) throws IOException {
+        try (Socket socket = MessageStream.connect(server.address, 0, 10_000)) {
+            SSLSocket secured = Enrolment.greet(socket, cluster, tls, Authority.SERVER_NAME);
+            secured.getOutputStream().write(RunningServer.init(socket.getLocalPort()));
+            return Options.of(MessageStream.read(secured.getInputStream(), 1000))
+                            .number(Option.ERROR)
+                    == 0;
+        } catch (EOFException dropped) {
+            return false;
+        }
+    }
+}
