@@ -2,9 +2,11 @@
 module org.quorate.simulation {
     requires transitive org.quorate.engine;
     requires transitive org.quorate.clusterfs;
+    requires org.quorate.qdevice;
     requires static transitive org.jspecify;
 
     exports org.quorate.simulation;
+    exports org.quorate.simulation.device;
     exports org.quorate.simulation.files;
     exports org.quorate.simulation.invariant;
     exports org.quorate.simulation.scenario;

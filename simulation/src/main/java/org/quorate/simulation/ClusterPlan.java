@@ -102,7 +102,7 @@ public final class ClusterPlan {
                 .append('\n');
         totem.forEach(line -> text.append("  ").append(line).append('\n'));
         text.append("}\nquorum {\n  provider: corosync_votequorum\n");
-        quorum.forEach(line -> text.append("  ").append(line).append('\n'));
+        quorum.forEach(line -> text.append("  ").append(nested(line)).append('\n'));
         text.append("}\nsystem {\n  state_dir: /var/lib/corosync\n}\nnodelist {\n");
         for (int id : listed) {
             text.append("  node {\n    nodeid: ")
@@ -128,6 +128,12 @@ public final class ClusterPlan {
     /** Builds the cluster; nothing runs before {@link SimulatedCluster#startAll} or a node's start. */
     public SimulatedCluster build(long seed, Observer observer) {
         return new SimulatedCluster(hosts(), recordingBytes, seed, observer);
+    }
+
+    /** {@code device.votes: 1} is a key in a section of its own. */
+    private static String nested(String line) {
+        String[] parts = line.split("\\.", 2);
+        return parts.length == 2 && parts[0].matches("[a-z]+") ? parts[0] + " {\n" + nested(parts[1]) + "\n}" : line;
     }
 
     private static IpAddress address(int nodeId, int link) {

@@ -134,7 +134,7 @@ public final class OperatorCluster {
         return cluster.knet().links().size();
     }
 
-    /** Whether the file has a quorum device, which is not simulated: it never votes. */
+    /** Whether the file has a quorum device. Only that of the model {@code net} is simulated; another never votes. */
     public boolean hasQuorumDevice() {
         Cmap map = ReadConfiguration.on(hosts.getFirst()).map();
         return map.getString("quorum.device.model") != null

@@ -93,6 +93,15 @@ public final class SimulatedNode implements NodeOutputs {
         return running.cluster();
     }
 
+    /** As {@link #configuration}. */
+    public Cmap cmap() {
+        return cmap;
+    }
+
+    public boolean isAddressed() {
+        return isAddressed;
+    }
+
     SimulatedHost host() {
         return host;
     }

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.quorate.simulation.SeedSearch.Length;
+import org.quorate.simulation.scenario.RandomDeviceScenario;
 import org.quorate.simulation.scenario.RandomFaults;
+import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
 class RandomFaultsTest {
     private static final int FRESH_SEEDS = 120;
@@ -67,5 +70,21 @@ class RandomFaultsTest {
     void aLinkIsBackSoonAfterItsProbesWereLost() throws InterruptedException {
         assertThat(SeedSearch.ofSeeds(1_165_000_000_706L, 1, Length.SHORT, 1).failures())
                 .isEmpty();
+    }
+
+    @Test
+    void aQuorumDeviceNeverMakesTwoPartitionsQuorate() throws InterruptedException {
+        long[] seeds = FreshSeeds.of(FRESH_SEEDS).toArray();
+        SeedSearch.Result result = SeedSearch.ofSeeds(seeds[0], seeds.length, Length.DEVICE, 1);
+        System.out.println(result.summary());
+        assertThat(result.failures()).isEmpty();
+    }
+
+    @Test
+    void aScriptWithADeviceReadsBack() throws ScenarioSyntaxException {
+        for (long seed = 0; seed < 50; seed++) {
+            assertThat(ScenarioParser.parse(RandomDeviceScenario.of(seed).text()))
+                    .isEqualTo(RandomDeviceScenario.of(seed));
+        }
     }
 }

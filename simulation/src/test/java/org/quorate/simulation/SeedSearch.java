@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.quorate.base.RandomSource;
 import org.quorate.simulation.scenario.FaultProfile;
+import org.quorate.simulation.scenario.RandomDeviceScenario;
 import org.quorate.simulation.scenario.RandomScenario;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioRun;
@@ -39,7 +40,9 @@ final class SeedSearch {
         /** Ten minutes of faults. */
         LONG,
         /** Twelve faults of a cluster with file systems, and of these. */
-        FILES
+        FILES,
+        /** With a quorum device, and faults of it and its servers. */
+        DEVICE
     }
 
     record Result(long first, long runs, Duration virtual, Duration took, List<String> failures) {
@@ -77,6 +80,7 @@ final class SeedSearch {
         return switch (length) {
             case SHORT -> drawn;
             case FILES -> RandomScenario.withFiles(seed, FAULTS);
+            case DEVICE -> RandomDeviceScenario.of(seed);
             case LONG ->
                 RandomScenario.of(
                         drawn.setup().withSeed(RandomSource.seeded(seed).nextLong()), FaultProfile.ALL, LONG_NANOS);

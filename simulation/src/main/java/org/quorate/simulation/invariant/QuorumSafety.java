@@ -5,11 +5,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.quorate.base.RingId;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.engine.NodeEvent;
+import org.quorate.qdevice.SettingText;
+import org.quorate.services.Services;
+import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
  * Quorum safety (spec 30 §4): two components without a common member are never both quorate. A node counts as quorate in the
@@ -25,6 +29,7 @@ import org.quorate.engine.NodeEvent;
  *   <li>{@code allow_downscale}: likewise after an orderly leave;
  *   <li>{@code expected_votes} below the sum of the votes, and {@code auto_tie_breaker} with a list of nodes while
  *       {@code wait_for_all} is off: the operator says who is right;
+ *   <li>a quorum device with {@code handover: off}, with the algorithm {@code test}, or with {@code lms} and {@code wait_for_all};
  *   <li>no quorum provider: every node is always quorate;
  *   <li>an operator who lowers the expected votes by hand: the ring he does it in is not compared with others, the next ones are.
  * </ul>
@@ -70,7 +75,8 @@ final class QuorumSafety extends Invariant {
             if (theirs != null
                     && !setByHand.contains(theirs.ring)
                     && theirs.members.stream().noneMatch(mine.members::contains)
-                    && !hasBeenLeftBehind(other, theirs)) {
+                    && !hasBeenLeftBehind(other, theirs)
+                    && !awaitsDevice(other)) {
                 violated(process + " is quorate in " + mine.ring + " with " + mine.members + " while " + other
                         + " is quorate in " + theirs.ring + " with " + theirs.members);
             }
@@ -86,6 +92,14 @@ final class QuorumSafety extends Invariant {
                         && !later.members.contains(process.nodeId()));
     }
 
+    /** A device's vote runs out by time. A node that is not scheduled, or whose ring carries no message, does nothing until it has counted again. */
+    private static boolean awaitsDevice(Processor process) {
+        Services services = process.node().node().services();
+        VotequorumInfo info = Objects.requireNonNull(services.votequorum().getInfo(0));
+        return info.qdeviceVotes() > 0
+                && (process.node().isPaused() || services.gate().isInSync() || info.totalVotes() < info.quorum());
+    }
+
     void onVotesSetByHand(Processor process) {
         setByHand.add(process.ring());
     }
@@ -99,11 +113,20 @@ final class QuorumSafety extends Invariant {
         String tieBreakers = map.getString("quorum.auto_tie_breaker_node");
         boolean isList = tieBreakers != null && !List.of("lowest", "highest").contains(tieBreakers);
         return "corosync_votequorum".equals(map.getString("quorum.provider"))
+                && isPromisedByDevice(map)
                 && !isOn(map, "two_node")
                 && !isOn(map, "last_man_standing")
                 && !isOn(map, "allow_downscale")
                 && map.getInteger("quorum.expected_votes", CmapType.U32, 0) == 0
                 && !(isList && !isOn(map, "wait_for_all"));
+    }
+
+    private static boolean isPromisedByDevice(Cmap map) {
+        String algorithm = map.getString("quorum.device.net.algorithm");
+        String handover = map.getString("quorum.device.net.handover");
+        return !"test".equals(algorithm)
+                && !("lms".equals(algorithm) && isOn(map, "wait_for_all"))
+                && (handover == null || SettingText.isOn(handover));
     }
 
     private static boolean isOn(Cmap map, String option) {

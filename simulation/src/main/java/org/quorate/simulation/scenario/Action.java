@@ -8,6 +8,7 @@ import org.quorate.simulation.PathFaults;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedDisk;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.device.QuorumDevices;
 import org.quorate.simulation.files.SimulatedFileSystem;
 
 /**
@@ -433,6 +434,16 @@ public sealed interface Action {
         }
     }
 
+    /** One of {@link DeviceActions}. */
+    non-sealed interface OfDevices extends Action {
+        void applyTo(QuorumDevices devices);
+
+        @Override
+        default void apply(ScenarioRun run) {
+            run.devices().ifPresent(this::applyTo);
+        }
+    }
+
     /** An operator sets the expected votes by hand, as {@code corosync-quorumtool -e} does. */
     record ExpectedVotes(int votes, int nodeId) implements Action {
         @Override
@@ -514,6 +525,7 @@ public sealed interface Action {
                 }
             }
             run.repairFiles();
+            run.devices().ifPresent(QuorumDevices::repair);
             run.repaired();
         }
 

@@ -9,6 +9,7 @@ import org.quorate.engine.NodeEvent;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.simulation.Observer;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.device.QuorumDevices;
 import org.quorate.simulation.files.FileSystems;
 import org.quorate.totem.ConfigurationChange;
 
@@ -16,13 +17,15 @@ import org.quorate.totem.ConfigurationChange;
 final class ClientsApart implements Observer {
     private final Observer others;
     private @Nullable FileSystems files;
+    private Observer devices = Observer.NONE;
 
     ClientsApart(Observer others) {
         this.others = others;
     }
 
     /** From now on there are file systems, or none. */
-    void show(@Nullable FileSystems all) {
+    void show(@Nullable FileSystems all, Observer ofDevices) {
+        devices = ofDevices;
         files = all;
     }
 
@@ -47,6 +50,7 @@ final class ClientsApart implements Observer {
     @Override
     public void onExit(SimulatedNode node, int status, String where) {
         others.onExit(node, status, where);
+        devices.onExit(node, status, where);
         if (files != null) {
             files.onExit(node, status, where);
         }
@@ -55,6 +59,7 @@ final class ClientsApart implements Observer {
     @Override
     public void onGone(SimulatedNode node) {
         others.onGone(node);
+        devices.onGone(node);
         if (files != null) {
             files.onGone(node);
         }
@@ -71,11 +76,13 @@ final class ClientsApart implements Observer {
     @Override
     public void onReady(SimulatedNode node) {
         others.onReady(node);
+        devices.onReady(node);
     }
 
     @Override
     public void onServiceUnloading(SimulatedNode node, ServiceId service) {
         others.onServiceUnloading(node, service);
+        devices.onServiceUnloading(node, service);
     }
 
     @Override
@@ -104,7 +111,9 @@ final class ClientsApart implements Observer {
     @Override
     public void onMessage(
             SimulatedNode node, long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
-        if (!FileSystems.isClientOfFiles(client)) {
+        if (QuorumDevices.isClientOfDevice(client)) {
+            devices.onMessage(node, client, senderNodeId, pid, buffer, offset, length);
+        } else if (!FileSystems.isClientOfFiles(client)) {
             others.onMessage(node, client, senderNodeId, pid, buffer, offset, length);
         } else if (files != null) {
             files.onMessage(node, client, senderNodeId, pid, buffer, offset, length);
@@ -113,7 +122,9 @@ final class ClientsApart implements Observer {
 
     @Override
     public void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {
-        if (!FileSystems.isClientOfFiles(client)) {
+        if (QuorumDevices.isClientOfDevice(client)) {
+            devices.onConfiguration(node, client, change);
+        } else if (!FileSystems.isClientOfFiles(client)) {
             others.onConfiguration(node, client, change);
         } else if (files != null) {
             files.onConfiguration(node, client, change);

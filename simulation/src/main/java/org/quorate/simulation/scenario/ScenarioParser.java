@@ -52,6 +52,8 @@ public final class ScenarioParser {
             "capture",
             "replay",
             "impostor",
+            "device",
+            "qnetd",
             "repair");
 
     private final @Nullable List<Integer> given;
@@ -187,6 +189,8 @@ public final class ScenarioParser {
                 line.expect("for");
                 yield new Action.Capture(line.duration("a time"));
             }
+            case "device" -> DeviceActions.readOfDevice(line, nodes());
+            case "qnetd" -> DeviceActions.readOfServer(line, nodes());
             case "check" -> new Action.Check(condition(line));
             case "slow", "drift", "disk", "client", "files", "expect", "rekey", "impostor" -> machineAction(verb, line);
             default -> pathAction(verb, line);

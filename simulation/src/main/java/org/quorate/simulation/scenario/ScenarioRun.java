@@ -2,14 +2,17 @@ package org.quorate.simulation.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
+import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.Observer;
 import org.quorate.simulation.Observers;
 import org.quorate.simulation.OrderHistory;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.device.QuorumDevices;
 import org.quorate.simulation.files.FileSystems;
 import org.quorate.simulation.files.FilesRecovery;
 import org.quorate.simulation.files.SimulatedFileSystem;
@@ -43,6 +46,7 @@ public final class ScenarioRun {
     private final RandomSource random;
     private final @Nullable StepListener listener;
     private final @Nullable FileSystems files;
+    private final @Nullable QuorumDevices devices;
     private final SilentMembers silentMembers = new SilentMembers();
     private Traffic traffic;
     private boolean isTrafficScheduled;
@@ -90,7 +94,8 @@ public final class ScenarioRun {
                 ? null
                 : new FileSystems(
                         cluster, scenario.setup().files(), scenario.setup().majorityWrites(), this::fileSystemSays);
-        clients.show(files);
+        devices = QuorumDevices.areConfiguredIn(cluster) ? new QuorumDevices(cluster, this::note) : null;
+        clients.show(files, devices == null ? Observer.NONE : devices);
         random = RandomSource.seeded(scenario.setup().seed() ^ 0x7261_6666_6963L);
     }
 
@@ -154,6 +159,10 @@ public final class ScenarioRun {
         return files == null ? null : files.machine(nodeId);
     }
 
+    Optional<QuorumDevices> devices() {
+        return Optional.ofNullable(devices);
+    }
+
     void repairFiles() {
         if (files != null) {
             files.repair();
@@ -195,6 +204,7 @@ public final class ScenarioRun {
         runUntil(scenario.durationNanos());
         if (repairedAtNanos >= 0) {
             awaitWholeRing();
+            devices().ifPresent(this::awaitVotes);
             awaitFiles();
             isSending = false;
             runUntil(cluster.nowNanos() + QUIET_MILLIS * NANOS_PER_MS);
@@ -250,6 +260,15 @@ public final class ScenarioRun {
             cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::start);
         }
         wholeAfterMillis = Math.max(0, (cluster.nowNanos() - repairedAtNanos) / NANOS_PER_MS);
+    }
+
+    private void awaitVotes(QuorumDevices all) {
+        if (!cluster.runUntilEach(SLICE_MILLIS, () -> all.withoutVote().isEmpty(), all.recoveryMillis())) {
+            throw new InvariantViolation(
+                    "Liveness",
+                    "nodes " + all.withoutVote() + " lack the device's vote " + all.recoveryMillis()
+                            + " ms after their ring was whole");
+        }
     }
 
     /** Work goes on, too, until all file systems may write. */

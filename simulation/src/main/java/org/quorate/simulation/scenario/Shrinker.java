@@ -146,6 +146,13 @@ public final class Shrinker {
             case Action.ClockDrift of -> of.nodeId() == nodeId ? null : of;
             case Action.DiskChange of -> of.nodeId() == nodeId ? null : of;
             case Action.DiskFault of -> of.nodeId() == nodeId ? null : of;
+            case DeviceActions.OfDevice of when of.nodeId() == nodeId -> null;
+            case DeviceActions.OfHeuristics of when of.nodeId() == nodeId -> null;
+            case DeviceActions.CutOff of ->
+                new DeviceActions.CutOff(
+                        of.server(),
+                        of.nodeIds().stream().filter(id -> id != nodeId).toList());
+            case Action.OfDevices of -> of;
             case Action.OfFiles of -> of.nodeId() == nodeId ? null : of;
             case Action.OfClient of -> of.nodeId() == nodeId ? null : of;
             case Action.ExpectedVotes of -> of.nodeId() == nodeId ? null : of;

@@ -1,0 +1,193 @@
+package org.quorate.simulation.device;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.QuorumKeys;
+import org.quorate.engine.CpgConfiguration;
+import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.device.Device;
+import org.quorate.qdevice.device.DeviceSettings;
+import org.quorate.qdevice.wire.Heuristics;
+import org.quorate.services.framework.ServiceId;
+import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.simulation.Observer;
+import org.quorate.simulation.SimulatedCluster;
+import org.quorate.simulation.SimulatedNode;
+
+/** The devices of a simulated cluster and their servers. A device starts and ends with its node, as under systemd. */
+public final class QuorumDevices implements Observer {
+    final SimulatedCluster cluster;
+    final BiConsumer<Integer, String> notes;
+
+    private final List<SimulatedServer> servers;
+    private final Map<Integer, DeviceProcess> processes = new HashMap<>();
+    private final Map<Integer, Heuristics> heuristics = new HashMap<>();
+    private long lastClient;
+
+    /**
+     * @param notes is told what the device of a node logs
+     * @throws IllegalArgumentException if a device would refuse its configuration
+     */
+    public QuorumDevices(SimulatedCluster cluster, BiConsumer<Integer, String> notes) {
+        this.cluster = cluster;
+        this.notes = notes;
+        servers = List.of(new SimulatedServer(cluster), new SimulatedServer(cluster));
+        cluster.nodes().forEach(this::newProcess);
+    }
+
+    public static boolean areConfiguredIn(SimulatedCluster cluster) {
+        return "net".equals(cluster.nodes().getFirst().cmap().getString("quorum.device.model"));
+    }
+
+    /** Whether these are events of a device's client. */
+    public static boolean isClientOfDevice(long client) {
+        return client < 0;
+    }
+
+    static Map<String, String> mapOf(SimulatedNode node) {
+        Map<String, String> map =
+                new TreeMap<>(Map.of("runtime.votequorum.this_node_id", Integer.toUnsignedString(node.nodeId())));
+        DeviceSettings.PREFIXES.forEach(
+                prefix -> node.cmap().withPrefix(prefix).forEach((key, value) -> map.put(key, value.text())));
+        return map;
+    }
+
+    static DeviceSettings settings(Map<String, String> map) throws UnusableSetting {
+        AdvancedSettings advanced = AdvancedSettings.ofDevice();
+        advanced.set("net_test_algorithm_enabled=on", _ -> {});
+        return new DeviceSettings(map, advanced);
+    }
+
+    private DeviceProcess newProcess(SimulatedNode node) {
+        try {
+            return new DeviceProcess(this, node, --lastClient);
+        } catch (UnusableSetting e) {
+            throw new IllegalArgumentException("corosync-qdevice would not start: " + e.getMessage(), e);
+        }
+    }
+
+    private void start(SimulatedNode node) {
+        if (!node.isStopping()) {
+            DeviceProcess process = newProcess(node);
+            DeviceProcess former = processes.put(node.nodeId(), process);
+            if (former != null) {
+                // a node that was paused has not noticed
+                process.actor.post(former::disconnect);
+            }
+            process.actor.post(process::register);
+        }
+    }
+
+    // ---- faults
+
+    /** @param number 1 or 2 */
+    public SimulatedServer server(int number) {
+        return servers.get(number - 1);
+    }
+
+    public void undergo(int nodeId, ProcessFate fate) {
+        DeviceProcess process = processes.get(nodeId);
+        if (process != null) {
+            fate.applyTo(process.actor, () -> start(cluster.node(nodeId)));
+            if (!process.actor.isAlive()) {
+                process.disconnect();
+            }
+        }
+    }
+
+    /** What a node's heuristics come to from now on; no command is run. */
+    public void setHeuristics(int nodeId, boolean pass) {
+        heuristics.put(nodeId, pass ? Heuristics.PASS : Heuristics.FAIL);
+    }
+
+    Heuristics heuristicsOf(int nodeId) {
+        return heuristics.getOrDefault(nodeId, Heuristics.PASS);
+    }
+
+    public void repair() {
+        servers.forEach(SimulatedServer::repair);
+        heuristics.clear();
+        for (SimulatedNode node : cluster.nodes()) {
+            undergo(node.nodeId(), ProcessFate.STARTED);
+            undergo(node.nodeId(), ProcessFate.RESUMED);
+        }
+    }
+
+    /** Nodes whose device runs and casts no vote. */
+    public List<Integer> withoutVote() {
+        return cluster.nodes().stream()
+                .map(SimulatedNode::nodeId)
+                .filter(id ->
+                        processes.containsKey(id) && processes.get(id).actor.isAlive())
+                .filter(id -> !Objects.requireNonNull(
+                                cluster.node(id).node().services().votequorum().getInfo(0))
+                        .has(VotequorumInfo.QDEVICE_CAST_VOTE))
+                .toList();
+    }
+
+    /** In which each node of a whole ring has its vote: old connections have to be given up first. */
+    public long recoveryMillis() {
+        return 30_000 + 5 * KeyValues.of(cluster.nodes().getFirst().cmap()).number(QuorumKeys.DEVICE_TIMEOUT_MS);
+    }
+
+    // ---- what the nodes do
+
+    @Override
+    public void onReady(SimulatedNode node) {
+        if (!processes.containsKey(node.nodeId()) && node.isRunning()) {
+            start(node);
+        }
+    }
+
+    @Override
+    public void onServiceUnloading(SimulatedNode node, ServiceId service) {
+        end(node, true);
+    }
+
+    @Override
+    public void onExit(SimulatedNode node, int status, String where) {
+        end(node, true);
+    }
+
+    @Override
+    public void onGone(SimulatedNode node) {
+        end(node, false);
+    }
+
+    private void end(SimulatedNode node, boolean isNoticed) {
+        Optional.ofNullable(processes.remove(node.nodeId())).ifPresent(process -> process.actor.end(isNoticed));
+    }
+
+    @Override
+    public void onMessage(
+            SimulatedNode node, long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
+        byte[] message = Arrays.copyOfRange(buffer, offset, offset + length);
+        tell(node, client, device -> device.onGroupMessage(senderNodeId, message));
+    }
+
+    @Override
+    public void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {
+        tell(
+                node,
+                client,
+                device -> device.onGroup(
+                        change.members().stream().map(member -> member.nodeId()).collect(Collectors.toSet())));
+    }
+
+    private void tell(SimulatedNode node, long client, Consumer<Device> news) {
+        DeviceProcess process = processes.get(node.nodeId());
+        if (process != null && process.client == client) {
+            process.actor.post(() -> news.accept(process.device));
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package org.quorate.simulation.device;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.quorate.qdevice.Connection;
+
+/** An end of a simulated TCP connection. Nothing is lost or overtaken: on a cut path it waits. TLS changes nothing here. */
+final class StreamEnd implements Connection {
+    private static final long RETRANSMIT_NANOS = 400_000_000;
+
+    private record Segment(long dueNanos, Runnable arrival) {}
+
+    private final SimulatedServer server;
+    private final int nodeId;
+    private final Actor owner;
+    private final Deque<Segment> underWay = new ArrayDeque<>();
+    private @Nullable Receiver receiver;
+    private @Nullable StreamEnd other;
+    private boolean isClosed;
+
+    private StreamEnd(SimulatedServer server, int nodeId, Actor owner) {
+        this.server = server;
+        this.nodeId = nodeId;
+        this.owner = owner;
+        owner.connections().add(this);
+    }
+
+    static StreamEnd connect(SimulatedServer server, int nodeId, Actor device, Receiver receiver) {
+        StreamEnd near = new StreamEnd(server, nodeId, device);
+        near.receiver = receiver;
+        near.transmit(() -> {
+            if (server.actor().isAlive() && !near.isClosed) {
+                StreamEnd far = new StreamEnd(server, nodeId, server.actor());
+                far.other = near;
+                near.other = far;
+                far.owner.post(() -> far.receiver = server.accept(far, nodeId));
+            } else {
+                near.onEnd("Connection refused");
+            }
+        });
+        return near;
+    }
+
+    @Override
+    public void send(byte[] message) {
+        transmit(() -> Optional.ofNullable(other).ifPresent(end -> end.tell(to -> to.onMessage(message))));
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        owner.connections().remove(this);
+        transmit(() -> Optional.ofNullable(other).ifPresent(end -> end.onEnd("")));
+    }
+
+    private void onEnd(String failure) {
+        tell(to -> {
+            close();
+            to.onClosed(failure);
+        });
+    }
+
+    private void tell(Consumer<Receiver> news) {
+        owner.post(() -> {
+            if (!isClosed) {
+                news.accept(Objects.requireNonNull(receiver));
+            }
+        });
+    }
+
+    private void transmit(Runnable arrival) {
+        underWay.add(new Segment(server.cluster.nowNanos() + server.drawLatency(), arrival));
+        if (underWay.size() == 1) {
+            scheduleNext();
+        }
+    }
+
+    private void scheduleNext() {
+        server.cluster.schedule(underWay.element().dueNanos, this::deliver);
+    }
+
+    private void deliver() {
+        if (!server.isReachedBy(nodeId)) {
+            // a connection that never came about is not tried for ever
+            if (other != null || !isClosed) {
+                server.cluster.schedule(server.cluster.nowNanos() + RETRANSMIT_NANOS, this::deliver);
+            }
+            return;
+        }
+        underWay.remove().arrival.run();
+        if (!underWay.isEmpty()) {
+            scheduleNext();
+        }
+    }
+
+    @Override
+    public void startTls() {}
+
+    @Override
+    public boolean isCertifiedAs(String name) {
+        return true;
+    }
+
+    @Override
+    public boolean hasSentCertificate() {
+        return false;
+    }
+}

@@ -1,0 +1,5 @@
+/** Quorum devices and their servers in virtual time. */
+@NullMarked
+package org.quorate.simulation.device;
+
+import org.jspecify.annotations.NullMarked;
