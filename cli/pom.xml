@@ -13,6 +13,7 @@
   <description>One launcher, many commands.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-qnet</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>

@@ -18,6 +18,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-qnet</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -14,6 +14,7 @@ module org.quorate.cli {
     requires org.quorate.runtime;
     requires info.picocli;
     requires com.fasterxml.jackson.databind;
+    requires org.quorate.qnet;
     requires static transitive org.jspecify;
 
     // picocli fills the annotated fields of the commands

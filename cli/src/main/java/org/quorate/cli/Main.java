@@ -16,6 +16,7 @@ import java.util.Properties;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.cli.fs.ByteNames;
 import org.quorate.cli.pvecm.PvecmHelp;
+import org.quorate.cli.qdevice.QdeviceCommands;
 import org.quorate.cli.tools.Blackbox;
 import org.quorate.cli.tools.CfgTool;
 import org.quorate.cli.tools.CmapCtl;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
             "Help of a command: quorate COMMAND --help, quorate help COMMAND",
             "By their own names, with their exact options and output:",
             "  quorumtool  cfgtool  cmapctl  cpgtool  keygen  notifyd  blackbox",
+            "  qdevice  qdevice-tool  qdevice-net-certutil  qnetd  qnetd-tool  qnetd-certutil",
             "              also as symlinks corosync-quorumtool ...",
             "  daemon      run the cluster daemon; options of corosync, 'quorate daemon --help'",
             "  pmxcfs      run the cluster file system; options of pmxcfs, 'quorate pmxcfs --help'",
@@ -76,6 +78,12 @@ public final class Main implements Runnable {
             "keygen",
             "notifyd",
             "blackbox",
+            "qdevice",
+            "qdevice-tool",
+            "qdevice-net-certutil",
+            "qnetd",
+            "qnetd-tool",
+            "qnetd-certutil",
             "version",
             "daemon",
             "pmxcfs",
@@ -127,7 +135,10 @@ public final class Main implements Runnable {
                     System.out.println("Quorate " + version());
                     yield ExitCode.OK;
                 }
-                default -> commandLine().execute(arguments);
+                default ->
+                    QdeviceCommands.PURPOSES.containsKey(first)
+                            ? QdeviceCommands.run(first, words.subList(1, words.size()))
+                            : commandLine().execute(arguments);
             };
         } catch (CommandFailure failure) {
             return report(System.err, failure);
@@ -140,6 +151,10 @@ public final class Main implements Runnable {
 
     /** Prints what the tool itself prints for {@code --help}. */
     static int helpOfTool(String name) {
+        if (QdeviceCommands.PURPOSES.containsKey(name)) {
+            System.out.print(QdeviceCommands.help(name));
+            return ExitCode.OK;
+        }
         return switch (name) {
             case "daemon" -> {
                 System.out.print(DaemonOptions.USAGE);

@@ -3,11 +3,13 @@ package org.quorate.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import org.quorate.cli.qdevice.QdeviceCommands;
 
 /** Writes a man page and completions for bash, zsh and fish of each program that the package installs. */
 public final class ManualFiles {
@@ -24,7 +26,8 @@ public final class ManualFiles {
         files.write("make and change a cluster", CommandSummary.ofPvecm());
         files.write("the cluster engine", CommandSummary.ofTool("corosync", "daemon"));
         files.write("the cluster file system", CommandSummary.ofTool("pmxcfs", "pmxcfs"));
-        Map<String, String> tools = Map.of(
+        Map<String, String> tools = new HashMap<>(QdeviceCommands.PURPOSES);
+        tools.putAll(Map.of(
                 "quorumtool",
                 "show and set votes",
                 "cfgtool",
@@ -38,7 +41,7 @@ public final class ManualFiles {
                 "notifyd",
                 "report what happens in the cluster",
                 "blackbox",
-                "show what the engine did last");
+                "show what the engine did last"));
         for (var tool : tools.entrySet()) {
             files.write(tool.getValue(), CommandSummary.ofTool("corosync-" + tool.getKey(), tool.getKey()));
         }

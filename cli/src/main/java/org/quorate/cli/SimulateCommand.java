@@ -18,6 +18,7 @@ import org.quorate.cli.simulate.TimelineJson;
 import org.quorate.cli.simulate.TimelineText;
 import org.quorate.simulation.OperatorCluster;
 import org.quorate.simulation.RefusedClusterException;
+import org.quorate.simulation.device.QuorumDevices;
 import org.quorate.simulation.files.FileSystems;
 import org.quorate.simulation.scenario.FailedCheck;
 import org.quorate.simulation.scenario.FaultProfile;
@@ -101,6 +102,9 @@ final class SimulateCommand implements Callable<Integer> {
         Timeline timeline = new Timeline(operator == null ? Map.of() : operator.names());
         ScenarioRun.ClusterSource source = operator == null ? planned.setup().plan()::build : operator::build;
         ScenarioRun run = start(planned, source, timeline);
+        if (operator != null && operator.hasQuorumDevice() && !QuorumDevices.areConfiguredIn(run.cluster())) {
+            System.err.println("quorate: the quorum device in " + config + " is not simulated: it never votes");
+        }
         long fingerprint = 0;
         String violation = "";
         boolean isDemand = false;
@@ -183,9 +187,6 @@ final class SimulateCommand implements Callable<Integer> {
             read = OperatorCluster.read(file.toString(), readBytes(file));
         } catch (RefusedClusterException refused) {
             throw new CommandFailure(String.valueOf(refused.getMessage()));
-        }
-        if (read.hasQuorumDevice()) {
-            System.err.println("quorate: the quorum device in " + file + " is not simulated: it never votes");
         }
         return read;
     }

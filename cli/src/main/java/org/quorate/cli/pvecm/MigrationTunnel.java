@@ -20,6 +20,7 @@ import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.Programs;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.posix.net.InterfaceAddress;
+import org.quorate.posix.process.Subprocess;
 
 /** {@code pvecm mtunnel} (spec 70 §1.11). */
 final class MigrationTunnel {
@@ -76,7 +77,7 @@ final class MigrationTunnel {
             throw new Refusal("missing command");
         }
         try (Socket socket = accept(address, terminal)) {
-            Process process = Programs.builder(command)
+            Process process = Subprocess.builder(command)
                     .inheritIO()
                     .redirectInput(ProcessBuilder.Redirect.PIPE)
                     .start();

@@ -19,6 +19,7 @@ import org.quorate.management.Refusal;
 import org.quorate.management.ValueFormat;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.change.Creation;
+import org.quorate.management.change.DeviceSetup;
 import org.quorate.management.change.ExpectedVotes;
 import org.quorate.management.change.Leaving;
 import org.quorate.management.change.LinkChange;
@@ -141,11 +142,14 @@ public final class Pvecm {
             case RENAME -> change(() -> Renaming.run(given.text("name"), terminal));
             case UPDATECERTS -> change(() -> updateCertificates(given));
             case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(() -> changeLink(verb, call));
-            case QDEVICE_SETUP, QDEVICE_REMOVE ->
-                throw new Refusal(
-                        !EtcPve.requireCluster().hasQuorumDevice() && verb == Verb.QDEVICE_REMOVE
-                                ? "No QDevice configured!"
-                                : "this pvecm does not manage a QDevice; corosync-qdevice(8) tells how to do that by hand");
+            case QDEVICE_SETUP -> change(new DeviceSetup(given, terminal)::setUp);
+            case QDEVICE_REMOVE -> change(new DeviceSetup(given, terminal)::remove);
+            case QDEVICE_STATUS -> {
+                if (!EtcPve.requireCluster().hasQuorumDevice()) {
+                    throw new Refusal("No QDevice configured!");
+                }
+                yield tools.run("qdevice-tool", given.isOn("verbose") ? "-sv" : "-s");
+            }
         };
     }
 

@@ -16,6 +16,7 @@ import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
 import org.quorate.management.change.Creation;
+import org.quorate.management.change.DeviceSetup;
 import org.quorate.management.conf.NodeAddition;
 
 /** The commands of {@code pvecm} with what they take (spec 70 §1.2), and how their words are read (spec 70 §1.1). */
@@ -37,10 +38,8 @@ public enum Verb {
                     .flag("run-command")
                     .optional("migration_network", ValueFormat.CIDR)),
     NODES("nodes", Signature.NONE.flag("json")),
-    QDEVICE_REMOVE("qdevice remove", Signature.NONE),
-    QDEVICE_SETUP(
-            "qdevice setup",
-            Signature.NONE.required("address", ValueFormat.IP).flag("force").optional("network", ValueFormat.CIDR)),
+    QDEVICE_REMOVE("qdevice remove", Signature.NONE.flag("others-are-off")),
+    QDEVICE_SETUP("qdevice setup", DeviceSetup.PARAMETERS),
     STATUS("status", Signature.NONE.flag("json")),
     UPDATECERTS("updatecerts", Signature.NONE.flag("force").flag("silent").flag("unmerge-known-hosts")),
 
@@ -51,6 +50,7 @@ public enum Verb {
     CATCHUP("catchup", Signature.NONE),
     INVITE("invite", Signature.NONE.optional("minutes", ValueFormat.integer(1, 7 * 24 * 60))),
     LEAVE("leave", Signature.NONE.flag("yes")),
+    QDEVICE_STATUS("qdevice status", Signature.NONE.flag("verbose")),
     RENAME("rename", Signature.NONE.required("name", ValueFormat.NODE)),
     REPLACE("replace", joining(Signature.NONE));
 

@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.Spelling;
 
 /** Command lines as GNU getopt_long reads them: options may be joined, and may stand behind other words. */
-final class GetOpt {
+public final class GetOpt {
     private final List<Option> options = new ArrayList<>();
     private final List<String> operands = new ArrayList<>();
 
     /**
      * @param letter of the option; a long option has that of its short form
      */
-    record Option(char letter, String argument) {}
+    public record Option(char letter, String argument) {}
 
     /** A wrong command line, in getopt's words. */
-    static final class Unusable extends Exception {
+    public static final class Unusable extends Exception {
         private static final long serialVersionUID = 1L;
 
         Unusable(String message) {
@@ -30,7 +30,8 @@ final class GetOpt {
      * @param letters short options, a colon after those with an argument
      * @param longOptions names to letters
      */
-    GetOpt(String program, String letters, Map<String, Character> longOptions, List<String> arguments) throws Unusable {
+    public GetOpt(String program, String letters, Map<String, Character> longOptions, List<String> arguments)
+            throws Unusable {
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
             if (word.equals("--")) {
@@ -112,11 +113,11 @@ final class GetOpt {
         return at >= 0 && at + 1 < letters.length() && letters.charAt(at + 1) == ':';
     }
 
-    List<Option> options() {
+    public List<Option> options() {
         return options;
     }
 
-    List<String> operands() {
+    public List<String> operands() {
         return operands;
     }
 

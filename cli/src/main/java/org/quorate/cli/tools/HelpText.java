@@ -6,10 +6,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /** The usage texts, exactly as the originals print them. */
-final class HelpText {
+public final class HelpText {
     private HelpText() {}
 
-    static String of(String tool) {
+    public static String of(String tool) {
         try (InputStream text = HelpText.class.getResourceAsStream(tool + "-help.txt")) {
             if (text == null) {
                 throw new IllegalStateException("no help text for " + tool);

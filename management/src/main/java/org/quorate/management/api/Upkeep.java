@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
+import org.quorate.management.change.DeviceShare;
 import org.quorate.management.change.ExpectedVotes;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
@@ -58,6 +59,7 @@ public final class Upkeep {
         attempt(
                 "giving locks back",
                 () -> ifFree(!TreeLock.noted().isEmpty() && EtcPve.isQuorate(), () -> TreeLock.giveBackAll(log)));
+        attempt("setting the QDevice up", () -> ifFree(DeviceShare.isBehind(), () -> DeviceShare.follow(log)));
         attempt("raising expected votes", () -> ExpectedVotes.withdrawIfPossible(log));
         attempt("removing a node whose join has stopped", this::watchProbation);
     }

@@ -47,7 +47,9 @@ public final class ExpectedVotes {
         }
         if (quorum > present) {
             throw new Refusal("quorum would need " + quorum + " votes, and only " + present + " are present"
-                    + (votes.deviceVotes() > 0 ? "; the quorum device's votes stay expected" : ""));
+                    + (votes.deviceVotes() > 0
+                            ? "; the quorum device's votes stay expected until 'pvecm qdevice remove --others-are-off'"
+                            : ""));
         }
         if (!absent.isEmpty()
                 && canSplit(all, quorum, votes.flags())

@@ -56,6 +56,7 @@ public final class Leaving {
             kept.keySet().removeIf(EtcPve::isGuest);
             kept.putAll(keptFiles(name));
             SshKeys.unshareKnownHosts();
+            DeviceShare.switchOff();
             beginAnew(kept, conf, operator);
             CatchUp.forgetRemoval();
             operator.tell("node '" + name + "' is on its own"
@@ -111,6 +112,7 @@ public final class Leaving {
         dropped.addAll(List.of(
                 Invitation.DIRECTORY,
                 Probation.FILE,
+                DeviceShare.SHARED,
                 EtcPve.PRIVATE.resolve("lock"),
                 EtcPve.PRIVATE.resolve("removed-nodes"),
                 EtcPve.ROOT.resolve("ha"),

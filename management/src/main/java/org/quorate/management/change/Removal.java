@@ -34,6 +34,10 @@ public final class Removal {
         if (name.equals(ThisMachine.name()) || find(name).name().equals(ThisMachine.name())) {
             throw new Refusal("Cannot delete myself from cluster!");
         }
+        if (EtcPve.conf().hasQuorumDevice() && !operator.wantsClassic()) {
+            throw new Refusal(
+                    "the cluster has a QDevice, which counts on the number of nodes; first run 'pvecm qdevice remove'");
+        }
         if (!EtcPve.isQuorate() && RingEngine.isRunning()) {
             operator.advise("If the missing nodes are switched off, run 'pvecm expected "
                     + Math.max(

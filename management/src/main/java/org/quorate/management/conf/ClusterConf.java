@@ -17,6 +17,7 @@ import org.quorate.config.file.ConfDocument.Section;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.management.GivenLink;
 import org.quorate.management.Refusal;
+import org.quorate.qdevice.server.ServerSettings;
 
 /** A corosync.conf that is being changed (spec 70 §2). What is not changed stays as it is, comments too. Touches no file. */
 public final class ClusterConf {
@@ -112,6 +113,48 @@ public final class ClusterConf {
 
     public boolean hasQuorumDevice() {
         return !sections("quorum", "device").isEmpty();
+    }
+
+    private List<Section> deviceNet() {
+        return sections("quorum", "device").stream()
+                .flatMap(device -> device.sections("net").stream())
+                .toList();
+    }
+
+    public boolean hasSecondServer() {
+        return deviceNet().stream().anyMatch(net -> net.value("second_host") != null);
+    }
+
+    /** Of the quorum device, which the first brings with it (spec 70 §1.12). */
+    public void addServer(String host, int port, boolean isSecond, String tls) throws Refusal {
+        if (isSecond ? deviceNet().isEmpty() : hasQuorumDevice()) {
+            throw new Refusal(isSecond ? "No QDevice configured!" : "QDevice already configured!");
+        }
+        if (!isSecond) {
+            boolean isEven = nodes().size() % 2 == 0;
+            Section device = required("quorum").addSection("device");
+            device.set("model", "net");
+            device.addSection("net").set("algorithm", isEven ? "ffsplit" : "lms");
+            if (isEven) {
+                device.set("votes", "1");
+            }
+        }
+        Section net = deviceNet().getFirst();
+        if (host.equals(net.value("host"))
+                && value(net, "port", Integer.toString(ServerSettings.PORT)).equals(Integer.toString(port))) {
+            throw new Refusal(host + " is the first server already");
+        }
+        String prefix = isSecond ? "second_" : "";
+        net.set(prefix + "host", host);
+        if (port != ServerSettings.PORT) {
+            net.set(prefix + "port", Integer.toString(port));
+        }
+        net.set("tls", tls);
+    }
+
+    public void removeQuorumDevice() {
+        root().sections("quorum")
+                .forEach(quorum -> List.copyOf(quorum.sections("device")).forEach(quorum::remove));
     }
 
     // ---- nodes

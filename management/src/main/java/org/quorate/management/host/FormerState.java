@@ -15,6 +15,7 @@ import java.util.zip.GZIPOutputStream;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.posix.file.DurableFile;
+import org.quorate.posix.process.Subprocess;
 
 /**
  * What a machine had before it joins or leaves a cluster: its tree, its key and its corosync.conf. They are renamed, which needs no room on the
@@ -112,7 +113,7 @@ public final class FormerState {
         Path backup = BACKUPS.resolve("config-" + Instant.now().getEpochSecond() + ".sql.gz");
         Path unfinished = BACKUPS.resolve("unfinished");
         operator.tell("backup old database to '" + backup + "'");
-        Process dump = Programs.builder(List.of("sqlite3", "-bail", DATABASE.toString(), ".dump"))
+        Process dump = Subprocess.builder(List.of("sqlite3", "-bail", DATABASE.toString(), ".dump"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (FileOutputStream file = new FileOutputStream(unfinished.toFile());

@@ -117,10 +117,15 @@ public final class Reception {
         }
         table.ok("node list", node.name() + " gets id " + node.id() + ", and corosync.conf is valid with it");
         NodeAddition.frailty(conf)
-                .ifPresent(frailty ->
-                        table.note("votes", frailty, "add a further node as a witness: any small machine will do"));
+                .ifPresent(frailty -> table.note(
+                        "votes",
+                        frailty,
+                        "add a witness: a further node, or any small machine by 'pvecm qdevice setup'"));
         if (conf.hasQuorumDevice() && !given.isOn("replace")) {
-            table.note("votes", "the cluster has a quorum device", "set it up anew after the join, or remove it");
+            table.fail(
+                    "votes",
+                    "the cluster has a QDevice, which counts on the number of nodes",
+                    "run 'pvecm qdevice remove' there, and set it up anew if that number is even again");
         }
         List<ListedNode> absent = RingEngine.absent(conf);
         ArrayNode members = answer.putArray("members");

@@ -23,6 +23,7 @@ import org.quorate.management.Refusal;
 import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.Programs;
 import org.quorate.management.host.ThisMachine;
+import org.quorate.posix.process.Subprocess;
 
 /** Keys and certificates in PEM, by the machine's openssl: Java reads certificates but makes none. */
 public final class Openssl {
@@ -44,7 +45,7 @@ public final class Openssl {
 
     /** Empty if the bytes are no private key. */
     static byte[] publicKey(byte[] key, String form) throws IOException {
-        Programs.Ending ending =
+        Subprocess.Ending ending =
                 Programs.run(key, List.of("openssl", "pkey", "-pubout", "-passin", "pass:", "-outform", form));
         // a good key must not pass for a damaged one because openssl itself is broken or was killed
         if (ending.status() > 1 || (ending.status() == 1 && !Programs.succeeds("openssl", "genrsa", "2048"))) {

@@ -11,6 +11,7 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Programs;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.SshKeys;
+import org.quorate.posix.process.Subprocess;
 
 /** A node by root's ssh (spec 70 §1.4.3). The original's requests become its commands; Quorate's own go to {@code pvecm api}. */
 public final class SshPeer implements Peer {
@@ -25,7 +26,7 @@ public final class SshPeer implements Peer {
     /** ssh itself asks for what it needs. */
     public static SshPeer login(String host) throws IOException {
         SshKeys.prepareClient();
-        Process copy = Programs.builder(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
+        Process copy = Subprocess.builder(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
                 .inheritIO()
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -49,7 +50,7 @@ public final class SshPeer implements Peer {
                     .put("corosync_authkey", ApiJson.asText(output(List.of("cat", ThisMachine.AUTHKEY.toString()))))
                     .put("corosync_conf", ApiJson.asText(output(List.of("cat", EtcPve.COROSYNC_CONF.toString()))));
         }
-        Programs.Ending ending = Programs.run(
+        Subprocess.Ending ending = Programs.run(
                 ApiJson.MAPPER.writeValueAsBytes(parameters), remote(List.of("pvecm", "api", method, path)));
         if (ending.status() != 0) {
             throw ending.errors().contains("unknown command")

@@ -1,0 +1,80 @@
+package org.quorate.cli.qdevice;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.quorate.base.IpAddress;
+import org.quorate.cli.tools.GetOpt;
+import org.quorate.cli.tools.HelpText;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.qdevice.SettingText;
+import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.device.ServerAddress;
+import org.quorate.qnet.certificates.Authority;
+import org.quorate.qnet.certificates.NssStore;
+import org.quorate.qnet.certificates.QnetdInvitation;
+
+/** {@code quorate qnetd invite}. The word alone is on the standard output, for scripts. */
+final class Inviting {
+    private static final int WRONG_USE = 64;
+
+    private Inviting() {}
+
+    static int run(List<String> words) throws GetOpt.Unusable, Complaint, UnusableSetting, IOException {
+        GetOpt line = new GetOpt(
+                "quorate qnetd invite",
+                "ha:p:m:d:",
+                Map.of("help", 'h', "address", 'a', "port", 'p', "minutes", 'm', "store", 'd'),
+                words);
+        Map<Character, String> options = QdeviceCommands.lastOfEach(line);
+        if (options.containsKey('h')) {
+            System.out.print(HelpText.of("qnetd-invite"));
+            return 0;
+        }
+        String cluster = String.join(" ", line.operands());
+        Complaint.unless(
+                cluster.matches(QnetdInvitation.NAME),
+                WRONG_USE,
+                "quorate: give the cluster's name: up to 64 letters, digits, '.', '_' and '-'");
+        long minutes = SettingText.number(
+                options.getOrDefault('m', "30"), 1, 7 * 24 * 60, "--minutes must be from 1 to 10080");
+        String host = options.containsKey('a') ? options.get('a') : ownAddress();
+        Complaint.unless(
+                host.matches(QnetdInvitation.HOST),
+                WRONG_USE,
+                "quorate: give the address or name at which the nodes reach this machine, with --address");
+        ServerAddress server = new ServerAddress(host, DaemonCommands.port(options));
+        Authority authority =
+                options.containsKey('d') ? new Authority(new NssStore(Path.of(options.get('d')))) : Authority.USUAL;
+        Complaint.unless(
+                authority.store().exists(),
+                1,
+                "quorate: " + authority.store().directory()
+                        + " has no certificates that this user can read. As root, run 'systemctl enable --now corosync-qnetd' first");
+        if (authority.allowSigning()) {
+            System.err.println("The server's group may write to "
+                    + authority.store().directory() + " from now on, so that it can sign.");
+        }
+        if (Files.exists(authority.certificateOf(cluster))) {
+            System.err.println("A cluster '" + cluster
+                    + "' has a certificate already. Two clusters of one name cannot share a server.");
+        }
+        String word = authority
+                .invite(cluster, server, Instant.now().plus(Duration.ofMinutes(minutes)))
+                .word();
+        System.err.println("Good for one use and " + minutes
+                + " minutes. On a node, run 'pvecm qdevice setup --invite -' and paste this word:");
+        System.out.println(word);
+        return 0;
+    }
+
+    private static String ownAddress() throws IOException {
+        return ThisMachine.addressOf(ThisMachine.name())
+                .map(IpAddress::toString)
+                .orElse("");
+    }
+}

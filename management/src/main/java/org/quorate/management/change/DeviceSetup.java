@@ -1,0 +1,259 @@
+package org.quorate.management.change;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.quorate.client.VoteInfo;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.conf.ListedNode;
+import org.quorate.management.host.ConfChange;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.MachineLock;
+import org.quorate.management.host.RingEngine;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Waiting;
+import org.quorate.management.peer.SshPeer;
+import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.qdevice.device.ServerAddress;
+import org.quorate.qdevice.server.ServerSettings;
+import org.quorate.qnet.certificates.NodeStore;
+import org.quorate.qnet.certificates.QnetdInvitation;
+import org.quorate.qnet.certificates.SshSetup;
+import org.quorate.qnet.certificates.SshSetup.Remote;
+
+/** {@code pvecm qdevice setup} and {@code remove} (spec 70 §1.12; docs/qdevice.md). */
+public final class DeviceSetup {
+    public static final Signature PARAMETERS = Signature.NONE
+            .required("address", ValueFormat.IP)
+            .flag("force")
+            .optional("network", ValueFormat.CIDR)
+            .optional("invite", ValueFormat.TEXT)
+            .flag("second");
+
+    private static final int VOTE_SECONDS = 60;
+
+    private final Given given;
+    private final Operator operator;
+    private final ClusterConf conf;
+
+    public DeviceSetup(Given given, Operator operator) throws IOException {
+        this.given = given;
+        this.operator = operator;
+        conf = EtcPve.requireCluster();
+    }
+
+    public void setUp() throws IOException {
+        if (given.isOn("second")) {
+            if (!given.has("invite") || !DeviceShare.isInTree()) {
+                throw new Refusal("a second server needs --invite, and a first one that was set up with --invite");
+            }
+            if (conf.hasSecondServer()) {
+                throw new Refusal("there is a second server already; 'pvecm qdevice remove' removes both");
+            }
+        } else if (conf.hasQuorumDevice()) {
+            throw new Refusal(
+                    given.isOn("force")
+                            ? "Qdevice already configured, must be removed before setting up new one!"
+                            : "QDevice already configured!");
+        } else if (conf.nodes().size() % 2 == 1 && !given.isOn("force")) {
+            throw new Refusal("Clusters with an odd node count are not officially supported!");
+        }
+        requirePlainVotes();
+        try (ExclusiveLock _ = MachineLock.take(operator)) {
+            if (given.has("invite")) {
+                byInvitation();
+            } else {
+                bySsh(given.text("address"));
+            }
+        }
+        awaitVote();
+    }
+
+    /** Else the engine or the device would refuse to work, with the expected votes raised already. */
+    private void requirePlainVotes() throws Refusal {
+        for (String option :
+                List.of("two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale", "expected_votes")) {
+            if (conf.root().sections("quorum").stream()
+                    .anyMatch(quorum -> !Objects.requireNonNullElse(quorum.value(option), "0")
+                            .equals("0"))) {
+                throw new Refusal("quorum." + option + " does not go with a QDevice; take it out of "
+                        + EtcPve.COROSYNC_CONF + " and restart corosync on each node");
+            }
+        }
+        if (conf.nodes().size() == 1 || conf.nodes().stream().anyMatch(node -> node.votes() != 1)) {
+            throw new Refusal("a QDevice needs two nodes or more, with one vote each");
+        }
+    }
+
+    private void byInvitation() throws IOException {
+        if (!EtcPve.isQuorate()) {
+            operator.advise("If the missing nodes are switched off, run 'pvecm expected "
+                    + RingEngine.members().size() + "' first.");
+            EtcPve.requireQuorum();
+        }
+        QnetdInvitation invitation = invitation();
+        boolean isSecond = given.isOn("second");
+        try (ConfChange change = ConfChange.begin(operator)) {
+            if (EtcPve.conf().version() != conf.version()) {
+                throw new Refusal("corosync.conf has been changed meanwhile; run the command again");
+            }
+            // on a copy first: what it refuses must not cost the invitation
+            ConfChange.Edit edit = next -> next.addServer(
+                    invitation.server().host(), invitation.server().port(), isSecond, "required");
+            edit.apply(EtcPve.conf());
+            operator.tell("getting the cluster's certificate from " + invitation.server());
+            DeviceShare.enrol(invitation, isSecond ? 1 : 0);
+            operator.tell("adding the QDevice to the cluster's configuration");
+            change.publish(edit);
+            DeviceShare.follow(operator);
+            // with nodes off, the quorum is gone until the vote counts, and the lock could not be given back
+            boolean _ = Waiting.upTo(VOTE_SECONDS, EtcPve::isQuorate);
+        }
+        RingEngine.absent(conf)
+                .forEach(node ->
+                        operator.tell("node '" + node.name() + "' is offline, and gets its part when it is back"));
+    }
+
+    private QnetdInvitation invitation() throws IOException {
+        QnetdInvitation read = QnetdInvitation.parse(
+                given.text("invite").equals("-")
+                        ? operator.password("Please paste the invitation: ")
+                        : given.text("invite"));
+        if (!read.cluster().equals(cluster())) {
+            throw new Refusal("the invitation is for cluster '" + read.cluster() + "'; run 'quorate qnetd invite "
+                    + cluster() + "'");
+        }
+        return given.has("address")
+                ? new QnetdInvitation(
+                        read.cluster(),
+                        new ServerAddress(given.text("address"), read.server().port()),
+                        read.authority(),
+                        read.secret())
+                : read;
+    }
+
+    private String cluster() {
+        return conf.totem("cluster_name", "");
+    }
+
+    private void bySsh(String address) throws IOException {
+        List<Remote> nodes = onlineNodes("With --invite a node may be off.");
+        SshPeer _ = SshPeer.login(address);
+        Path store = NodeStore.USUAL.store().directory();
+        for (Remote node : nodes) {
+            if (node.has(store) && !given.isOn("force")) {
+                throw new Refusal("QDevice certificate store already initialised, set force to delete!");
+            }
+            node.run("rm -rf " + store);
+        }
+        SshSetup setup = new SshSetup(cluster(), Remote.at(address), nodes, operator::tell);
+        setup.run();
+        setup.heading("add QDevice to cluster configuration");
+        try (ConfChange change = ConfChange.begin(operator)) {
+            change.publish(next -> {
+                next.addServer(address, ServerSettings.PORT, false, "on");
+                DeviceShare.dropFromTree();
+            });
+        }
+        for (Remote node : nodes) {
+            setup.heading("start and enable corosync qdevice daemon on node '" + node.name() + "'...");
+            node.run("systemctl enable corosync-qdevice && systemctl restart corosync-qdevice");
+        }
+    }
+
+    /** Those that are online, this one first. */
+    private List<Remote> onlineNodes(String otherWay) throws IOException {
+        List<ListedNode> absent = RingEngine.absent(conf);
+        if (!absent.isEmpty() && !given.isOn("others-are-off")) {
+            operator.advise(otherWay);
+            throw new Refusal(
+                    "All nodes must be online! Node " + absent.getFirst().name() + " is offline, aborting.");
+        }
+        List<Remote> nodes = new ArrayList<>(List.of(new Remote(ThisMachine.name(), List.of("sh", "-c"))));
+        for (ListedNode node : conf.nodes()) {
+            if (!node.name().equals(ThisMachine.name()) && !absent.contains(node)) {
+                nodes.add(new Remote(
+                        node.name(),
+                        List.of(
+                                "ssh",
+                                "-oBatchMode=yes",
+                                "-oConnectTimeout=10",
+                                "-oHostKeyAlias=" + node.name(),
+                                "-oUserKnownHostsFile="
+                                        + EtcPve.NODES.resolve(node.name()).resolve("ssh_known_hosts") + ' '
+                                        + EtcPve.PRIVATE.resolve("known_hosts"),
+                                "-lroot",
+                                "--",
+                                node.addresses().firstEntry().getValue())));
+            }
+        }
+        return nodes;
+    }
+
+    private void awaitVote() throws IOException {
+        if (operator.wantsClassic()) {
+            return;
+        }
+        operator.begin("waiting for the QDevice's vote...");
+        boolean votes = Waiting.upTo(VOTE_SECONDS, () -> withoutVote().isEmpty());
+        operator.tell(votes ? "OK" : "");
+        if (!votes) {
+            throw new Refusal(
+                    "the QDevice is set up, but does not vote on the nodes " + withoutVote()
+                            + "; 'journalctl -u corosync-qdevice -u quorate-api' there says why. Does corosync-qnetd run, and is its TCP port open?");
+        }
+    }
+
+    private static List<Integer> withoutVote() throws Refusal {
+        return RingEngine.ask(cluster -> cluster.quorum().nodes().stream()
+                .filter(id -> !cluster.votes().of(id).flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE))
+                .toList());
+    }
+
+    public void remove() throws IOException {
+        if (!conf.hasQuorumDevice()) {
+            throw new Refusal("No QDevice configured!");
+        }
+        List<Remote> nodes =
+                onlineNodes("If you have seen that the missing nodes are switched off, give --others-are-off.");
+        boolean isShared = DeviceShare.isInTree();
+        try (ExclusiveLock _ = MachineLock.take(operator)) {
+            if (given.isOn("others-are-off")) {
+                standInForDevice();
+            }
+            try (ConfChange change = ConfChange.begin(operator)) {
+                change.publish(ClusterConf::removeQuorumDevice);
+                if (2 * nodes.size() <= conf.nodes().size()) {
+                    boolean _ = Waiting.upTo(
+                            VOTE_SECONDS,
+                            () -> RingEngine.ask(cluster -> !cluster.quorum().quorate()));
+                    ExpectedVotes.set(nodes.size(), true, operator);
+                }
+                EtcPve.awaitWritable(VOTE_SECONDS);
+                DeviceShare.dropFromTree();
+            }
+            for (Remote node : isShared ? nodes.subList(0, 1) : nodes) {
+                node.run("systemctl disable --now corosync-qdevice && rm -rf " + DeviceShare.HOME);
+            }
+        }
+        operator.tell("\nRemoved Qdevice.");
+    }
+
+    /** A device's votes stay expected when it does not cast them. This node takes what is missing, until the next version of the file. */
+    private static void standInForDevice() throws IOException {
+        RingEngine.tell(cluster -> {
+            VoteInfo own = cluster.votes().local();
+            if (own.totalVotes() < own.quorum()) {
+                cluster.votes().set(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
+            }
+        });
+        EtcPve.awaitWritable(VOTE_SECONDS);
+    }
+}
