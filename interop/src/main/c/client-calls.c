@@ -461,7 +461,8 @@ static void vote_quorum(void)
 	for (unsigned int id = 0; id <= 3; id++) {
 		memset(&info, 0, sizeof info);
 		CALL(votequorum_getinfo(handle, id, &info));
-		if (info.node_id == 0)
+		/* There is no node 3. With that error the original sends what was on its stack. */
+		if (id == 3)
 			continue;
 		printf("%u: node %u state %u votes %u expected %u highest %u total %u quorum %u flags %u qdevice %u \"%s\"\n", id,
 		       info.node_id, info.node_state, info.node_votes, info.node_expected_votes, info.highest_expected,

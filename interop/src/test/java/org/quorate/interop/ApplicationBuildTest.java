@@ -49,8 +49,16 @@ class ApplicationBuildTest {
                 "-C",
                 where.toString(),
                 "JAVA_HOME=" + System.getProperty("java.home"),
+                // one that hangs shows its threads
+                "timeout",
+                "--signal=QUIT",
+                "--kill-after=5",
+                Integer.toString(LIMIT_SECONDS - 30),
                 "mvn",
                 "-B",
+                // downloads into an empty repository can wait for each other's lock files (MNG-6418)
+                "-Daether.connector.basic.threads=1",
+                "-Daether.connector.resumeDownloads=false",
                 "-s",
                 settings().toString(),
                 "-Dmaven.repo.local=" + directory.resolve("repository")));
@@ -65,7 +73,9 @@ class ApplicationBuildTest {
         assumeTrue(
                 !errors.contains("Could not transfer artifact"),
                 () -> "Maven lacks something and cannot download it: " + errors);
-        assertThat(outcome.exit()).as("%s%n%s", String.join(" ", words), errors).isZero();
+        assertThat(outcome.exit())
+                .as("%s%n%s", String.join(" ", words), errors.isEmpty() ? outcome.stdout() : errors)
+                .isZero();
     }
 
     private static void copy(Path from, Path to) throws IOException {
