@@ -36,6 +36,7 @@ public final class Cluster implements AutoCloseable {
     private final SequencedMap<Integer, ClusterNode> nodes = new LinkedHashMap<>();
     private final List<CpgClient> clients = new ArrayList<>();
     private final List<Qnetd> arbiters = new ArrayList<>();
+    private final Map<Integer, Namespace> serverMachines = new HashMap<>();
     private final List<Qdevice> devices = new ArrayList<>();
 
     private Cluster(Network network, RingSettings settings) {
@@ -115,16 +116,26 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts the arbiter of the ring's quorum devices, on a machine of its own. */
     public Qnetd startQnetd() {
+        return startQnetd(Kind.REAL, Qnetd.MACHINE, "-s off");
+    }
+
+    Qnetd startQnetd(Kind kind, int machine, String options) {
         Qnetd arbiter = new Qnetd(
-                network.addNamespace(Qnetd.MACHINE), node(1).directory().resolveSibling("qnetd"));
+                serverMachines.computeIfAbsent(machine, network::addNamespace),
+                node(1).directory().resolveSibling("qnetd" + machine),
+                Qdevice.command(kind, "qnetd -f " + options));
         arbiters.add(arbiter);
         return arbiter;
     }
 
     /** Starts the quorum device of a running node that is in a ring. */
     public Qdevice startQdevice(int id) {
+        return startQdevice(Kind.REAL, id, "");
+    }
+
+    Qdevice startQdevice(Kind kind, int id, String options) {
         node(id).awaitTakesClients();
-        Qdevice device = new Qdevice(node(id));
+        Qdevice device = new Qdevice(node(id), Qdevice.command(kind, "qdevice -f " + options));
         devices.add(device);
         return device;
     }

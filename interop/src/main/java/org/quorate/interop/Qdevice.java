@@ -5,20 +5,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Debian's corosync-qdevice beside a node of either kind. */
+/** corosync-qdevice of either kind beside a node of either kind. */
 public final class Qdevice {
-    /** It reads nothing of the machine but these; the daemon's own view of the rest stays. */
-    private static final String SCRIPT =
-            "mount -t tmpfs run /run && mkdir /run/corosync-qdevice && exec corosync-qdevice -f";
 
     private final ClusterNode node;
     private final Process process;
 
-    Qdevice(ClusterNode node) {
+    Qdevice(ClusterNode node, List<String> command) {
         this.node = node;
         try {
-            process = new ProcessBuilder(node.beside(List.of("unshare", "-m", "sh", "-c", SCRIPT)))
+            process = new ProcessBuilder(node.beside(apart(command)))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile()))
@@ -27,6 +25,34 @@ public final class Qdevice {
             throw new UncheckedIOException(e);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+    }
+
+    /** @param line of one of the device's or the server's programs, without {@code corosync-} */
+    static List<String> command(Kind kind, String line) {
+        // compilers as by the launcher
+        return kind == Kind.REAL
+                ? List.of(("corosync-" + line).split(" "))
+                : JavaCommand.of(
+                        List.of("-Xms16m", "-XX:TieredStopAtLevel=" + (line.startsWith("qnetd ") ? 4 : 1)),
+                        "org.quorate.cli.Main",
+                        line.split(" "));
+    }
+
+    /** With a /run of its own. */
+    static List<String> apart(List<String> command) {
+        return Stream.concat(
+                        Stream.of("unshare", "-m", "sh", "-c", "mount -t tmpfs run /run && exec \"$@\"", "-"),
+                        command.stream())
+                .toList();
+    }
+
+    /** What corosync-qdevice-tool of that kind prints. */
+    String status(Kind kind) {
+        return new Command(Stream.concat(
+                                Stream.of("nsenter", "-m", "-t", Long.toString(process.pid())),
+                                command(kind, "qdevice-tool -s").stream())
+                        .toList())
+                .output();
     }
 
     private Path output() {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Debian's corosync-qnetd, the arbiter of quorum devices, on a machine of its own that is no member. */
+/** corosync-qnetd of either kind, the arbiter of quorum devices, on a machine of its own that is no member. */
 public final class Qnetd {
     /** No node has this number. */
     static final int MACHINE = 100;
@@ -16,12 +16,12 @@ public final class Qnetd {
     private final Path output;
     private final Process process;
 
-    Qnetd(Namespace machine, Path directory) {
+    Qnetd(Namespace machine, Path directory, List<String> command) {
         try {
             Files.createDirectories(directory);
             output = directory.resolve("stdout");
-            String script = "mount -t tmpfs run /run && mkdir /run/corosync-qnetd && exec corosync-qnetd -f -s off";
-            process = new ProcessBuilder(machine.inside(List.of("unshare", "-m", "sh", "-c", script)))
+
+            process = new ProcessBuilder(machine.inside(Qdevice.apart(command)))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
@@ -30,7 +30,7 @@ public final class Qnetd {
             throw new UncheckedIOException(e);
         }
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        Deadline.seconds(20).await("corosync-qnetd to listen", () -> isListening(machine), this::output);
+        Deadline.seconds(60).await("corosync-qnetd to listen", () -> isListening(machine), this::output);
     }
 
     private static boolean isListening(Namespace machine) {
@@ -46,7 +46,11 @@ public final class Qnetd {
         }
     }
 
+    ProcessUsage usage() {
+        return new ProcessUsage(process.pid());
+    }
+
     void end() {
-        process.destroyForcibly();
+        process.destroyForcibly().onExit().join();
     }
 }

@@ -95,6 +95,22 @@ abstract class MachineStory extends InteropTest {
         }
     }
 
+    /** Of two nodes with a quorum device: the survivor never loses its quorum, answers all the time, and writes. */
+    static void assertGoesOnWithout(BootedMachine survivor, BootedMachine victim) {
+        survivor.await("pvecm status | grep -c A,V,NMW | grep -qx 2");
+        String losses = "journalctl -u corosync | grep -c non-primary; true";
+        String before = survivor.output(losses);
+        long start = System.nanoTime();
+        victim.pullThePlug();
+        // the tool fails without quorum, and without an answer in 1 s
+        survivor.output(
+                "set -e; until [[ $now =~ Nodes:\\ +1 ]]; do sleep 0.3; now=$(corosync-quorumtool -s); cat /etc/pve/.members; done; date >/etc/pve/word");
+        note("  " + survivor + " writes "
+                + Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms after the plug of " + victim
+                + " was pulled");
+        assertThat(survivor.output(losses)).isEqualTo(before);
+    }
+
     /** Runs a join that fails: both sides are as before, and the first machine has never lost its quorum. */
     void assertTakenBack(BootedMachine joiner, Runnable attempt) {
         String cluster =

@@ -53,4 +53,8 @@ final class SharedTree implements MachinePart {
     public String toString() {
         return files.toString();
     }
+
+    void close() {
+        files.close();
+    }
 }

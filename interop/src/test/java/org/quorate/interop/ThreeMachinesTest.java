@@ -219,6 +219,23 @@ class ThreeMachinesTest extends MachineStory {
         three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'took version'");
     }
 
+    @Test
+    @Order(10)
+    void twoNodesWithAQuorumDeviceOutliveEitherOfThem() throws IOException {
+        three.output("pvecm leave --yes && systemctl enable --now corosync-qnetd");
+        String setup =
+                typed(three.output("quorate qnetd invite testcluster").strip()) + "pvecm qdevice setup --invite -";
+        assertThat(Files.readString(Path.of("../docs/qdevice.md")))
+                .contains(one.output(setup).replace(": \n", ":\n"));
+        assertThat(two.output("pvecm qdevice status")).contains("State:\t\t\tConnected");
+        assertThat(three.output("corosync-qnetd-tool -lv | grep -c 'client certificate verified'"))
+                .isEqualTo("2\n");
+        assertGoesOnWithout(two, one);
+        one.powerOn();
+        one.awaitBoot();
+        assertGoesOnWithout(one, two);
+    }
+
     /** docs/pvecm.md shows this output. */
     private static void assertInTheManual(String output) throws IOException {
         UnaryOperator<String> steady = text -> text.replaceAll(

@@ -1,6 +1,7 @@
 package org.quorate.interop;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,14 @@ final class TwoMachines implements AutoCloseable {
 
     private final Cluster cluster;
     private final Map<Integer, List<MachinePart>> parts = new HashMap<>();
+    private final List<SharedTree> trees = new ArrayList<>();
 
     TwoMachines(String name, Kind first, Kind second) {
         cluster = Cluster.of(name, RingSettings.quick().withQuorumDevice(DEVICE_TIMEOUT_MS), first, second);
         for (ClusterNode node : cluster.nodes()) {
+            trees.add(new SharedTree(node));
             // in the order in which they start
-            parts.put(node.id(), List.of(new Daemon(node), new Device(cluster, node), new SharedTree(node)));
+            parts.put(node.id(), List.of(new Daemon(node), new Device(cluster, node), trees.getLast()));
         }
     }
 
@@ -77,6 +80,7 @@ final class TwoMachines implements AutoCloseable {
 
     @Override
     public void close() {
+        trees.forEach(SharedTree::close);
         cluster.close();
     }
 

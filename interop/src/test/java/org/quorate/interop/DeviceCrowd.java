@@ -1,0 +1,106 @@
+package org.quorate.interop;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.quorate.base.RandomSource;
+import org.quorate.base.RingId;
+import org.quorate.base.log.Level;
+import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.Connection;
+import org.quorate.qdevice.device.Device;
+import org.quorate.qdevice.device.DeviceHost;
+import org.quorate.qdevice.device.DeviceSettings;
+import org.quorate.qdevice.wire.Heuristics;
+import org.quorate.qnet.certificates.MessageStream;
+import org.quorate.qnet.certificates.NssStore;
+import org.quorate.qnet.certificates.Tls;
+import org.quorate.qnet.process.Loop;
+import org.quorate.qnet.process.TcpConnection;
+
+/** A program: the devices of 1000 clusters of three nodes, without engines. It prints a line each time that all have the vote. */
+final class DeviceCrowd implements DeviceHost {
+    static final int CLUSTERS = 1000;
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+
+    private final Loop loop;
+    private final DeviceSettings settings;
+    private final Tls tls;
+    private final Set<DeviceCrowd> voting;
+
+    private DeviceCrowd(Loop loop, DeviceSettings settings, Tls tls, Set<DeviceCrowd> voting) {
+        this.loop = loop;
+        this.settings = settings;
+        this.tls = tls;
+        this.voting = voting;
+    }
+
+    /** @param arguments a store whose certificate {@code crowd} has all the clusters' names */
+    public static void main(String[] arguments) throws Exception {
+        Loop loop = new Loop();
+        Tls tls = new NssStore(Path.of(arguments[0])).open("crowd", false);
+        AdvancedSettings advanced = AdvancedSettings.ofDevice();
+        Set<DeviceCrowd> voting = new HashSet<>();
+        RandomSource random = RandomSource.seeded(1);
+        for (int cluster = 0; cluster < CLUSTERS; cluster++) {
+            for (int node : NODES) {
+                Map<String, String> map = new HashMap<>(Map.of(
+                        "quorum.device.model",
+                        "net",
+                        "quorum.device.votes",
+                        "1",
+                        "quorum.device.net.host",
+                        Qnetd.ADDRESS,
+                        "totem.cluster_name",
+                        "c" + cluster,
+                        "runtime.votequorum.this_node_id",
+                        Integer.toString(node)));
+                NODES.forEach(id -> map.put("nodelist.node." + id + ".ring0_addr", "0.0.0." + id));
+                DeviceSettings settings = new DeviceSettings(map, advanced);
+                Device device =
+                        new Device(settings, map, new DeviceCrowd(loop, settings, tls, voting), loop.timers, random);
+                loop.execute(() -> device.onRing(new RingId(1, 4), NODES));
+            }
+        }
+        System.exit(loop.run());
+    }
+
+    @Override
+    public Connection connect(int server, Connection.Receiver receiver) {
+        TcpConnection connection = new TcpConnection(loop, plain -> tls.asClient(plain, "Qnetd Server"), 32768);
+        connection.start(() -> MessageStream.connect(settings.servers.getFirst(), 0, settings.connectMillis), receiver);
+        return connection;
+    }
+
+    @Override
+    public void poll(boolean castsVote, RingId ring) {
+        if ((castsVote ? voting.add(this) : voting.remove(this)) && voting.size() == CLUSTERS * NODES.size()) {
+            System.out.println("all");
+        }
+    }
+
+    @Override
+    public void multicast(byte[] message) {
+        throw new UnsupportedOperationException("they have one server");
+    }
+
+    @Override
+    public void runHeuristics(Map<String, String> commands, Consumer<Heuristics> result) {
+        throw new UnsupportedOperationException("they have none");
+    }
+
+    @Override
+    public void abandonHeuristics() {}
+
+    @Override
+    public void fail() {
+        loop.stop(1);
+    }
+
+    @Override
+    public void log(Level level, String text) {}
+}

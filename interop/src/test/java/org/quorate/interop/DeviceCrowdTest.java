@@ -1,0 +1,92 @@
+package org.quorate.interop;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One server has 1000 clusters, and all of them again after it was killed. Prints the figures of docs/qdevice.md. */
+class DeviceCrowdTest extends InteropTest {
+    @Test
+    void inClear(@TempDir Path work) throws IOException {
+        measure(Kind.QUORATE, "off", 0, work);
+    }
+
+    @ParameterizedTest
+    @Tag("soak")
+    @CsvSource({"QUORATE, req, 16", "REAL, req, 16", "QUORATE, off, 16", "REAL, off, 16"})
+    void measure(Kind kind, String tls, int idleSeconds, @TempDir Path work) throws IOException {
+        requireProgram("corosync-qnetd");
+        Path store = work.resolve("store");
+        Command.of("cp", "-r", DeviceCertificates.by(Kind.REAL).server().toString(), store.toString())
+                .output();
+        Command.of(
+                        "certutil",
+                        "-S",
+                        "-d",
+                        store.toString(),
+                        "-z",
+                        store + "/noise.txt",
+                        "-c",
+                        "QNet CA",
+                        "-n",
+                        "crowd",
+                        "-s",
+                        "CN=crowd",
+                        "-t",
+                        "u,u,u",
+                        "-8",
+                        IntStream.range(0, DeviceCrowd.CLUSTERS)
+                                .mapToObj(cluster -> "c" + cluster)
+                                .collect(Collectors.joining(",")))
+                .output();
+        // the original's backlog of 10, and the usual limit of open files, are for fewer
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "ulimit -n $(ulimit -Hn) && exec \"$@\"", "-"));
+        command.addAll(Qdevice.command(
+                kind,
+                "qnetd -f -s " + tls + " -S listen_backlog=4096,nss_db_dir="
+                        + DeviceCertificates.by(Kind.REAL).server()));
+        File said = work.resolve("said").toFile();
+        try (Network network = Network.withLinks(1)) {
+            Namespace machine = network.addNamespace(Qnetd.MACHINE);
+            Qnetd server = new Qnetd(machine, work, command);
+            Process crowd = new ProcessBuilder(
+                            machine.inside(JavaCommand.of(List.of(), DeviceCrowd.class.getName(), store.toString())))
+                    .redirectOutput(said)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            try {
+                Deadline.seconds(300).await("all to have the vote", () -> said.length() > 0);
+                server.end();
+                long before = said.length();
+                long start = System.nanoTime();
+                server = new Qnetd(machine, work, command);
+                Deadline.seconds(300).await("all to have it again", () -> said.length() > before);
+                double seconds = (System.nanoTime() - start) / 1e9;
+                double busy = server.usage().cpuSeconds();
+                Deadline.seconds(idleSeconds).elapse();
+                note(
+                        "%s, TLS %s: all vote %.1f s after a restart, for %.1f s of processor; then %.2f s in %d s; %.0f MiB"
+                                .formatted(
+                                        kind,
+                                        tls,
+                                        seconds,
+                                        busy,
+                                        server.usage().cpuSeconds() - busy,
+                                        idleSeconds,
+                                        server.usage().residentMebibytes()));
+            } finally {
+                crowd.destroyForcibly();
+                server.end();
+            }
+        }
+    }
+}
