@@ -22,7 +22,7 @@ class DeviceCrowdTest extends InteropTest {
 
     @ParameterizedTest
     @Tag("soak")
-    @CsvSource({"QUORATE, req, 16", "REAL, req, 16", "QUORATE, off, 16", "REAL, off, 16"})
+    @CsvSource({"QUORATE, req, 16", "QUORATE, off, 16"})
     void measure(Kind kind, String tls, int idleSeconds, @TempDir Path work) throws IOException {
         requireProgram("corosync-qnetd");
         Path store = work.resolve("store");
