@@ -71,6 +71,8 @@ class ToolsTest extends InteropTest {
             return text.replace(cluster.node(1).directory().toString(), "DIR")
                     .replaceAll("(?m)^Date: .*$", "Date: MASKED")
                     .replaceAll("(?m)^Ring ID: .*$", "Ring ID: MASKED")
+                    // one for each synchronisation, and a node may or may not have had one alone
+                    .replaceAll("(?m)^(runtime.services.cpg.5..x .u64. = )[1-9]\\d*$", "$1SOME")
                     .replaceAll("(?m)^([\t ]+)\\d+([\t ]+\\d+ \\()", "$1PID$2")
                     .replaceAll("(?m):\\d+:(\\d+)$", ":PID:$1");
         }
