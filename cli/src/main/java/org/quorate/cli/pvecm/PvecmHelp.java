@@ -53,6 +53,8 @@ public final class PvecmHelp {
         }
         List<Verb> begun = Stream.of(Verb.values())
                 .filter(verb -> verb.words().startsWith(line.getFirst() + ' '))
+                // where the original knows the first word, its answer stays to the letter
+                .filter(verb -> verb != Verb.QDEVICE_STATUS)
                 .toList();
         if (!begun.isEmpty()) {
             return "ERROR: incomplete command 'pvecm " + line.getFirst() + "'\n" + overview(List.of(begun));
