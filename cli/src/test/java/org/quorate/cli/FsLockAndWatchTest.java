@@ -84,8 +84,9 @@ final class FsLockAndWatchTest {
     private CompletableFuture<Integer> hold(LockHolder holder, Path until) {
         return CompletableFuture.supplyAsync(() -> {
             try {
-                return holder.runAndRelease(
-                        List.of("sh", "-c", "until test -e '" + until + "'; do sleep 0.05; done; exit 3"));
+                // also ends with the test's directory: left behind, it would keep Maven waiting
+                String script = "while test -d \"${0%/*}\" && ! test -e \"$0\"; do sleep 0.05; done; exit 3";
+                return holder.runAndRelease(List.of("sh", "-c", script, until.toString()));
             } catch (Exception e) {
                 throw new IllegalStateException(e);
             }
@@ -129,12 +130,12 @@ final class FsLockAndWatchTest {
         CompletableFuture<Integer> status = hold(holder, end);
         awaitRenewal(LONG_AGO);
         other.remove(LOCK);
-        assertThat(neverRenewing(other).take(1)).isTrue();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (warnings.isEmpty()) {
+        while (!warnings.toString().contains("was lost")) {
             assertThat(System.nanoTime()).as("no warning").isLessThan(deadline);
             Thread.sleep(20);
         }
+        assertThat(neverRenewing(other).take(1)).isTrue();
         Files.createFile(end);
         assertThat(status.get(20, TimeUnit.SECONDS)).isEqualTo(3);
         assertThat(warnings)

@@ -3,6 +3,7 @@ package org.quorate.cli.fs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Errno;
@@ -65,11 +66,13 @@ public final class LockHolder {
     }
 
     private long version() throws IOException, RefusedException {
+        return lock().map(Listing.Line::version).orElse(NOT_THERE);
+    }
+
+    private Optional<Listing.Line> lock() throws IOException, RefusedException {
         return client.list(LOCKS).stream()
                 .filter(line -> line.path().equals(path))
-                .mapToLong(Listing.Line::version)
-                .findFirst()
-                .orElse(NOT_THERE);
+                .findFirst();
     }
 
     private void makeIfMissing(String directory) throws IOException, RefusedException {
@@ -117,9 +120,14 @@ public final class LockHolder {
     /** A command that was begun is not left alone because of it: it may be renewed the next time. */
     private void renew() {
         try {
-            if (version() == held) {
-                client.setTime(path, System.currentTimeMillis() / 1000);
-                held = version();
+            Listing.Line ours = lock().filter(line -> line.version() == held).orElse(null);
+            if (ours != null) {
+                long now = System.currentTimeMillis() / 1000;
+                client.setTime(path, now);
+                // it may have been removed since, and taken by another
+                held = lock().filter(line -> line.mtime() == now && line.writer() == ours.writer())
+                        .map(Listing.Line::version)
+                        .orElse(held);
             } else {
                 warnings.accept("lock '" + path + "' was lost while the command runs: another may have taken it");
             }
