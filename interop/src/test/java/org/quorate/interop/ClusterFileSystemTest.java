@@ -6,6 +6,7 @@ import static org.quorate.interop.Kind.QUORATE;
 import static org.quorate.interop.Kind.REAL;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -189,11 +190,22 @@ class ClusterFileSystemTest extends InteropTest {
         Files.createDirectories(files.getFirst().path("priv/lock"));
         Files.createDirectory(files.getFirst().path("priv/lock/one"));
         for (PmxcfsNode other : files.subList(1, 3)) {
+            // a change returns when its own node has it, so the others may be a moment behind
+            await(other + " to have the directory of locks", files, () -> Files.isDirectory(other.path("priv/lock")));
             assertThatThrownBy(() -> Files.createDirectory(other.path("priv/lock/one")))
                     .isInstanceOf(FileAlreadyExistsException.class);
         }
         Files.delete(files.getLast().path("priv/lock/one"));
-        Files.createDirectory(files.get(1).path("priv/lock/one"));
+        await("node 2 to take the lock that node 3 has removed", files, () -> {
+            try {
+                Files.createDirectory(files.get(1).path("priv/lock/one"));
+                return true;
+            } catch (FileAlreadyExistsException notYet) {
+                return false;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static void aNewConfigurationComesToTheMachines(List<PmxcfsNode> files) throws IOException {

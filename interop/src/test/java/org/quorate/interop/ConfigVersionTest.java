@@ -34,8 +34,13 @@ class ConfigVersionTest extends InteropTest {
             ClusterNode late = cluster.node(2);
             late.start();
             assertThat(late.awaitEnd()).as("%s", late.log()).isZero();
-            cluster.awaitRing(CHANGE, 1);
             NodeLog log = cluster.node(1).log();
+            // not by its members: the ring of two may never be synchronised, and the one before had the same
+            Deadline.in(CHANGE)
+                    .await(
+                            "the ring without node 2",
+                            () -> log.linesWith("Members left: 2").findAny().isPresent(),
+                            log::toString);
             assertThat(log.linesWith("was formed. Members joined: 2"))
                     .as("%s", log)
                     .hasSize(1);

@@ -101,10 +101,13 @@ class HostileTrafficTest extends InteropTest {
         }
     }
 
-    /** Without crypto a forged packet is as good as a real one; a node must survive it and find the others again. */
+    /**
+     * Without crypto a forged packet is as good as a real one; a node must survive it and find the others again. No corosync is among them:
+     * a recovery hands forged messages on to all members, as the protocol demands, and corosync may end over one.
+     */
     @Test
     void garbageDoesNotEndANodeWithoutCrypto() {
-        try (Cluster cluster = Cluster.of("garbage-clear", RingSettings.quick(), REAL, QUORATE, QUORATE)) {
+        try (Cluster cluster = Cluster.of("garbage-clear", RingSettings.quick(), QUORATE, QUORATE, QUORATE)) {
             formAndCapture(cluster, RingSettings.quick(), false);
         }
     }

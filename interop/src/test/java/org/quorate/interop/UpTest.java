@@ -78,7 +78,11 @@ class UpTest extends LocalClusterTest {
                 .contains("  $ echo x >" + cluster.resolve("node1/pve/try.txt") + "    # is refused\n")
                 .contains("  $ quorate start 2 --dir " + cluster + "; quorate start 3 --dir " + cluster + "    #");
         assertThat(write(1, "before").succeeded()).isTrue();
-        assertThat(read(3).stdout()).isEqualTo("before\n");
+        // a write returns when its own node has it
+        await(
+                "it to be read on node 3",
+                () -> read(3),
+                outcome -> outcome.stdout().equals("before\n"));
 
         succeed("kill", "2", "--no-wait");
         Command.Outcome kill = quorate("kill", "3");
