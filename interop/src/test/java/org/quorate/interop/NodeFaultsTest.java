@@ -109,18 +109,30 @@ class NodeFaultsTest extends InteropTest {
             Deadline.seconds(20)
                     .await(
                             "all that nodes 1 and 2 sent reached both",
-                            () -> clients.get(0).account().count() >= 6000
-                                    && clients.get(0).account().count()
-                                            == clients.get(1).account().count(),
+                            () -> ofMajority(clients.get(0)).size() == 6000
+                                    && ofMajority(clients.get(1)).size() == 6000,
                             () -> Streams.describe(clients));
-            Streams.assertEqual(clients.subList(0, 2));
+            assertThat(ofMajority(clients.get(0))).isEqualTo(ofMajority(clients.get(1)));
             Streams.assertSameOrder(clients);
             Histories.assertAlike(cluster);
             cluster.nodes().forEach(Histories::assertSequenceGrows);
-            clients.forEach(CpgClient::reset);
-            clients.forEach(client -> client.send(100, List.of(10, 70_000), 0));
-            Streams.awaitDelivered(clients, 300, Duration.ofSeconds(20));
-            Streams.assertEqual(clients);
+            // in another group, for node 3's last messages may still be on their way
+            List<CpgClient> merged = cluster.joinGroup("merged", 1, 2, 3);
+            merged.forEach(client -> client.send(100, List.of(10, 70_000), 0));
+            Streams.awaitDelivered(merged, 300, Duration.ofSeconds(20));
+            Streams.assertEqual(merged);
         }
+    }
+
+    /**
+     * What nodes 1 and 2 sent. Of node 3's messages just after the merge corosync may drop some that Quorate delivers (docs/simulation.md, "One
+     * ring of both").
+     */
+    private static List<String> ofMajority(CpgClient client) {
+        // asking for the account has the trace written
+        CpgClient.Account _ = client.account();
+        return Streams.messages(client).stream()
+                .filter(line -> !line.startsWith("m 3 "))
+                .toList();
     }
 }
