@@ -29,6 +29,9 @@ import org.quorate.totem.ConfigurationChange;
  * of the clients it made.
  */
 public final class FileSystems implements Observer {
+    /** One exchange of states mends what a torn message did; members that find differences again and again have another fault. */
+    private static final int MOST_EXCUSED_DIFFERENCES = 200;
+
     /** What happens in the file systems, for who wants to know. */
     @FunctionalInterface
     public interface Listener {
@@ -57,6 +60,7 @@ public final class FileSystems implements Observer {
     private boolean isAlwaysArithmetic = true;
     private boolean isWorking = true;
     private long nextClient = FileSystemProcess.FIRST_CLIENT;
+    private int excusedDifferences;
     private int checks;
     private long tried;
     private @Nullable InvariantViolation violation;
@@ -187,8 +191,9 @@ public final class FileSystems implements Observer {
 
     LogSink logOf(int nodeId) {
         return (domain, level, text) -> {
-            if (!isTorn(nodeId)) {
-                note(EqualTrees.violation(nodeId, text));
+            InvariantViolation difference = EqualTrees.violation(nodeId, text);
+            if (difference != null && (!isTorn(nodeId) || ++excusedDifferences > MOST_EXCUSED_DIFFERENCES)) {
+                note(difference);
             }
             listener.onLine(nodeId, level, text);
         };

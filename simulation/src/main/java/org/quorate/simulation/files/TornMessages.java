@@ -28,6 +28,8 @@ final class TornMessages {
     private final Map<Integer, RingId> rings = new HashMap<>();
     private final Map<ProcessId, Set<ProcessId>> views = new HashMap<>();
     private final Map<RingId, Map<Long, Deliveries>> delivered = new HashMap<>();
+    /** Those of them that somebody still lacks: only these are looked through, at every answer to a worker. */
+    private final Map<RingId, Map<Long, Deliveries>> incomplete = new HashMap<>();
     /** The latest message of the ring it is in that a process delivered. */
     private final Map<ProcessId, Integer> latest = new HashMap<>();
 
@@ -36,6 +38,7 @@ final class TornMessages {
         rings.put(nodeId, ring);
         latest.keySet().removeIf(process -> process.nodeId() == nodeId);
         delivered.keySet().retainAll(rings.values());
+        incomplete.keySet().retainAll(rings.values());
     }
 
     /** The ring that a node delivers messages of; null before its first. */
@@ -59,6 +62,9 @@ final class TornMessages {
                     id -> new Deliveries(
                             ofRing.size(), views.getOrDefault(process, Set.of()), new HashSet<>(), nowNanos));
             each.by.add(process);
+            incomplete
+                    .computeIfAbsent(ring, id -> new HashMap<>())
+                    .compute(key, (_, _) -> each.by.containsAll(each.expected) ? null : each);
             latest.merge(process, each.number, Math::max);
         }
     }
@@ -73,7 +79,7 @@ final class TornMessages {
         if (ring == null) {
             return false;
         }
-        return delivered.getOrDefault(ring, Map.of()).values().stream()
+        return incomplete.getOrDefault(ring, Map.of()).values().stream()
                 .anyMatch(each -> each.expected.stream()
                         .anyMatch(process -> !each.by.contains(process)
                                 && alive.contains(process)
