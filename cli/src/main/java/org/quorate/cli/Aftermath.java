@@ -8,13 +8,13 @@ import org.quorate.cli.playground.Playground;
 import picocli.CommandLine.Option;
 
 /**
- * What a command brings about on the nodes that run. They notice a loss only after the token's timeout and then agree on a new
- * membership, 8 s in all; whoever looks earlier sees the old one.
+ * What a command brings about on the nodes that run. They need up to 8 s to notice a loss and agree on a new
+ * membership; whoever looks earlier sees the old one.
  */
 final class Aftermath {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    @Option(names = "--no-wait", description = "Return at once, not when the other nodes have noticed (8 s).")
+    @Option(names = "--no-wait", description = "Return at once, not when the other nodes have noticed (up to 8 s).")
     private boolean noWait;
 
     /**

@@ -23,9 +23,49 @@ public record KnetParameters(
         int compressionThreshold,
         int compressionLevel,
         boolean blockUnlistedIps,
-        CryptoParameters crypto) {
+        CryptoParameters crypto,
+        FailureDetection detection) {
     public KnetParameters {
         links = List.copyOf(links);
+    }
+
+    /** With failures found by timeouts alone. */
+    public KnetParameters(
+            LinkMode linkMode,
+            List<LinkParameters> links,
+            int pmtudIntervalS,
+            int mtu,
+            String compressionModel,
+            int compressionThreshold,
+            int compressionLevel,
+            boolean blockUnlistedIps,
+            CryptoParameters crypto) {
+        this(
+                linkMode,
+                links,
+                pmtudIntervalS,
+                mtu,
+                compressionModel,
+                compressionThreshold,
+                compressionLevel,
+                blockUnlistedIps,
+                crypto,
+                FailureDetection.BY_TIMEOUTS);
+    }
+
+    /** The same, with failures found another way. */
+    public KnetParameters with(FailureDetection other) {
+        return new KnetParameters(
+                linkMode,
+                links,
+                pmtudIntervalS,
+                mtu,
+                compressionModel,
+                compressionThreshold,
+                compressionLevel,
+                blockUnlistedIps,
+                crypto,
+                other);
     }
 
     /** With the values of {@link TotemKeys}. */
@@ -40,6 +80,7 @@ public record KnetParameters(
                 values.integer(TotemKeys.KNET_COMPRESSION_THRESHOLD),
                 values.integer(TotemKeys.KNET_COMPRESSION_LEVEL),
                 values.isOn(TotemKeys.BLOCK_UNLISTED_IPS),
-                crypto);
+                crypto,
+                FailureDetection.of(values));
     }
 }

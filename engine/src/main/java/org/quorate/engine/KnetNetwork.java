@@ -1,23 +1,32 @@
 package org.quorate.engine;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.CryptoParameters;
+import org.quorate.config.FailureDetection;
+import org.quorate.config.KnetParameters;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
 import org.quorate.knet.SendError;
 import org.quorate.knet.StatisticVisitor;
+import org.quorate.totem.LossRepair;
 import org.quorate.totem.TotemTransport;
 
 /** Totem over knet: data channel 0 (spec 20 §8). */
-final class KnetNetwork implements RingNetwork, TotemTransport {
+final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     private static final int CHANNEL = 0;
 
     private final Knet knet;
     private final SendFailures failures;
 
-    KnetNetwork(Knet knet, SendFailures failures) {
+    private final boolean hasTimeoutsOnly;
+    private boolean repairs;
+
+    /** @param hasTimeoutsOnly as {@link NodeSurroundings#hasTimeoutsOnly} */
+    KnetNetwork(Knet knet, SendFailures failures, boolean hasTimeoutsOnly) {
+        this.hasTimeoutsOnly = hasTimeoutsOnly;
         this.knet = knet;
         this.failures = failures;
     }
@@ -44,16 +53,42 @@ final class KnetNetwork implements RingNetwork, TotemTransport {
         return true;
     }
 
+    @Override
+    public @Nullable LossRepair repair() {
+        return repairs ? this : null;
+    }
+
+    @Override
+    public void repeat(int targetNodeId, byte[] buffer, int offset, int length) {
+        knet.repeatUnicast(CHANNEL, targetNodeId, buffer, offset, length);
+    }
+
+    @Override
+    public void probe() {
+        knet.probe();
+    }
+
+    @Override
+    public int datagramBytes() {
+        return knet.dataMtu();
+    }
+
     // ---- the rest is knet's own
+
+    private KnetParameters parameters(ClusterConfiguration configuration) {
+        return hasTimeoutsOnly ? configuration.knet().with(FailureDetection.BY_TIMEOUTS) : configuration.knet();
+    }
 
     @Override
     public void initialise(ClusterConfiguration configuration) {
-        knet.initialise(configuration.knet());
+        knet.initialise(parameters(configuration));
     }
 
     @Override
     public void configure(ClusterConfiguration configuration) {
-        knet.configure(configuration.knet(), configuration.members());
+        KnetParameters parameters = parameters(configuration);
+        repairs = parameters.detection().fastRecovery();
+        knet.configure(parameters, configuration.members());
     }
 
     @Override

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.knet.KnetListener;
 import org.quorate.totem.Totem;
 
-/** Hands what knet receives to totem, and link states to subscribers. Totem reacts to packets only (spec 10 §12.5). */
+/** Hands what knet receives, and who has departed, to totem; link states go to subscribers only (spec 10 §12.5). */
 final class LinkDelivery implements KnetListener {
     private static final int TOTEM_CHANNEL = 0;
 
@@ -29,6 +29,13 @@ final class LinkDelivery implements KnetListener {
     @Override
     public void onReachabilityChanged(int hostId, boolean reachable) {
         outputs.event(new NodeEvent.ReachabilityChanged(hostId, reachable));
+    }
+
+    @Override
+    public void onDeparted(int hostId, String reason) {
+        if (totem != null) {
+            totem.giveUp(hostId, reason);
+        }
     }
 
     @Override

@@ -118,7 +118,8 @@ public final class Node {
                                 surroundings.codecs(),
                                 outputs,
                                 links),
-                        failures);
+                        failures,
+                        surroundings.hasTimeoutsOnly());
         totem = new Totem(
                 nodeId,
                 configuration.totem(),

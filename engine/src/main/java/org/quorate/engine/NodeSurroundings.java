@@ -12,13 +12,26 @@ import org.quorate.knet.crypto.PacketProtection;
  * @param protection how packets are encrypted
  * @param codecs how messages are compressed
  * @param recorder told of all inputs
+ * @param hasTimeoutsOnly whether failures are found by timeouts alone, whatever the configuration says: so did the program that wrote
+ *     recordings of layouts 1 and 2
  */
 public record NodeSurroundings(
         RandomSource random,
         NodeOutputs outputs,
         PacketProtection.Factory protection,
         MessageCodec.Factory codecs,
-        InputRecorder recorder) {
+        InputRecorder recorder,
+        boolean hasTimeoutsOnly) {
+    /** Of a node that does as its configuration says. */
+    public NodeSurroundings(
+            RandomSource random,
+            NodeOutputs outputs,
+            PacketProtection.Factory protection,
+            MessageCodec.Factory codecs,
+            InputRecorder recorder) {
+        this(random, outputs, protection, codecs, recorder, false);
+    }
+
     /** A node nobody records. */
     public static NodeSurroundings of(RandomSource random, NodeOutputs outputs) {
         return new NodeSurroundings(

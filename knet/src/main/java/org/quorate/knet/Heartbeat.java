@@ -12,9 +12,12 @@ import org.quorate.knet.packet.Protocol;
 final class Heartbeat {
     private static final long NANOS_PER_MICRO = 1_000L;
 
+    /** The error of a port on which nobody listens. */
+    static final String REFUSED = "Connection refused";
+
     /** ICMP errors that take a link down at the next tick (spec 10 §11.2). */
     private static final List<String> FATAL_ERRORS = List.of(
-            "Connection refused",
+            REFUSED,
             "Software caused connection abort",
             "Machine is not on the network",
             "Network is unreachable",
@@ -31,6 +34,7 @@ final class Heartbeat {
     private final ControlSender control;
     private final LinkSelection selection;
     private final PathMtuDiscovery mtuDiscovery;
+    private final Inquiries inquiries;
     private int ticks;
 
     Heartbeat(
@@ -39,7 +43,9 @@ final class Heartbeat {
             HostTable hosts,
             ControlSender control,
             LinkSelection selection,
-            PathMtuDiscovery mtuDiscovery) {
+            PathMtuDiscovery mtuDiscovery,
+            Inquiries inquiries) {
+        this.inquiries = inquiries;
         this.timers = timers;
         this.log = log;
         this.hosts = hosts;
@@ -71,14 +77,18 @@ final class Heartbeat {
         }
         long now = timers.nowNanos();
         if (!link.pingSent || now - link.lastPingNanos >= link.pingIntervalNanos) {
+            if (!link.pingSent) {
+                inquiries.hurry(link);
+            }
             link.pingSent = true;
             link.lastPingNanos = now;
             link.lastPingBytes = control.ping(link, now, lastSeq, true);
+            inquiries.onPingSent(link);
         }
         if (!link.connected) {
             watchSilence(link, now);
         }
-        if (link.pongSeen && now - link.lastPongNanos >= link.adjustedTimeoutNanos) {
+        if (link.pongSeen && now - link.lastPongNanos >= link.adjustedTimeoutNanos && inquiries.isSilent(link)) {
             goDown(link);
         }
     }
@@ -130,10 +140,22 @@ final class Heartbeat {
                     link.id);
             return;
         }
+        // further pings are sent when somebody is late, and would make every link look slow
+        if (!inquiries.isOn() || link.samples == 0 || pong.timestampNanos() <= link.lastPingNanos) {
+            measure(link, roundTripNanos);
+        }
+        countPong(link);
+        inquiries.onPong(link, roundTripNanos);
+    }
+
+    private static void measure(Link link, long roundTripNanos) {
         link.samples = Math.min(link.samples + 1, link.precision);
         link.latencyMicros =
                 (link.latencyMicros * (link.samples - 1) + roundTripNanos / NANOS_PER_MICRO) / link.samples;
         link.statistics.latency(link.latencyMicros);
+    }
+
+    private void countPong(Link link) {
         if (!link.enabled || link.connected || link.latencyMicros * NANOS_PER_MICRO >= link.adjustedTimeoutNanos) {
             return;
         }
@@ -165,7 +187,7 @@ final class Heartbeat {
 
     /** An ICMP error came back for a packet sent on this link. */
     void onPeerError(Link link, String errnoText) {
-        if (errnoText.equals("Connection refused")) {
+        if (errnoText.equals(REFUSED)) {
             link.heardNanos = timers.nowNanos();
         }
         if (FATAL_ERRORS.contains(errnoText) && link.isUp()) {
@@ -191,6 +213,7 @@ final class Heartbeat {
         link.adjustTimeout();
         link.transportConnected = true;
         link.mtuRunDue = true;
+        inquiries.close(link);
         if (!wasUp) {
             return;
         }
@@ -201,5 +224,6 @@ final class Heartbeat {
         log.log(Subsystem.KNET, Level.INFO, "link: host: %d link: %d is down", link.host.id, link.id);
         mtuDiscovery.onLinkLost(link);
         selection.reselect(link.host);
+        inquiries.onLinkLost(link);
     }
 }

@@ -13,6 +13,7 @@ final class Host {
     final boolean self;
     final @Nullable Link[] links = new @Nullable Link[LinkParameters.MAX_LINKS];
     final SenderState sender = new SenderState();
+    final Absence absence = new Absence();
 
     /** Links data is sent on now, set by {@link LinkSelection}. */
     final Link[] active = new Link[LinkParameters.MAX_LINKS];
@@ -51,6 +52,15 @@ final class Host {
             }
         }
         return null;
+    }
+
+    /** One bit for each, by its number. */
+    int linksUp() {
+        int up = 0;
+        for (Link link : links) {
+            up |= link != null && link.isUp() ? 1 << link.id : 0;
+        }
+        return up;
     }
 
     boolean hasLinks() {

@@ -31,6 +31,23 @@ final class HostTable {
         return null;
     }
 
+    /** The first host behind this node that can be reached; behind the last one comes the first. */
+    @Nullable
+    Host nextReachable() {
+        Host first = null;
+        boolean isBehind = false;
+        for (Host host : hosts) {
+            if (host.self) {
+                isBehind = true;
+            } else if (host.reachable && isBehind) {
+                return host;
+            } else if (host.reachable && first == null) {
+                first = host;
+            }
+        }
+        return first;
+    }
+
     void add(Host host) {
         Host[] grown = Arrays.copyOf(hosts, hosts.length + 1);
         grown[hosts.length] = host;

@@ -27,8 +27,10 @@ import org.quorate.knet.packet.Protocol;
  */
 public final class Knet {
     private static final String DEFAULT_COMPRESSION = "none";
+    private static final long PROBE_INTERVAL_NANOS = 100_000_000;
 
     private final Log log;
+    private final Timers timers;
     private final Timer tick;
     private final HostTable hosts = new HostTable();
     private final HandleStatistics statistics = new HandleStatistics();
@@ -37,6 +39,8 @@ public final class Knet {
     private final LinkSelection selection;
     private final PathMtuDiscovery mtuDiscovery;
     private final Heartbeat heartbeat;
+    private final Inquiries inquiries;
+    private final Departures departures;
     private final PeerFaults faults;
     private final Topology topology;
     private final Transmitter transmitter;
@@ -45,6 +49,7 @@ public final class Knet {
     private @Nullable KnetParameters parameters;
     private boolean configured;
     private boolean started;
+    private long nextProbeNanos;
 
     /**
      * @param localNodeId 1..65535
@@ -76,6 +81,7 @@ public final class Knet {
             throw new IllegalArgumentException("Knet requires nodeid to be 1..65535, not " + localNodeId);
         }
         this.log = log;
+        this.timers = timers;
         this.tick = timers.create("knet tick", this::onTick);
         crypto = new CryptoSlots(protection, random, log);
         compression = new Compression(log, codecs);
@@ -83,10 +89,13 @@ public final class Knet {
         ControlSender control = new ControlSender(localNodeId, crypto, below, statistics);
         mtuDiscovery = new PathMtuDiscovery(timers, log, hosts, crypto, control, selection, this::tellAbove);
         topology = new Topology(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
-        heartbeat = new Heartbeat(timers, log, hosts, control, selection, mtuDiscovery);
+        inquiries = new Inquiries(timers, log, hosts, control, selection);
+        departures = new Departures(timers, hosts, inquiries, above);
+        heartbeat = new Heartbeat(timers, log, hosts, control, selection, mtuDiscovery, inquiries);
         faults = new PeerFaults(timers, log, hosts);
         transmitter = new Transmitter(
                 localNodeId, log, hosts, crypto, compression, mtuDiscovery, heartbeat, selection, below, statistics);
+        inquiries.connect(transmitter::lastSeq);
         receiver = new Receiver(
                 localNodeId,
                 log,
@@ -95,6 +104,7 @@ public final class Knet {
                 compression,
                 mtuDiscovery,
                 heartbeat,
+                inquiries,
                 selection,
                 control,
                 faults,
@@ -138,6 +148,8 @@ public final class Knet {
         mtuDiscovery.setManualMtu(next.mtu());
         configureCompression(old, next);
         selection.setMode(next.linkMode());
+        inquiries.setOn(next.detection().fastRecovery());
+        departures.configure(next.detection());
     }
 
     /** Enables sending and receiving of data and begins to ping. */
@@ -223,6 +235,9 @@ public final class Knet {
             if (failed != null && failed.peer.isSameAddress(destination)) {
                 heartbeat.onPeerError(failed, errnoText);
                 faults.countRefusal(failed);
+                if (errnoText.equals(Heartbeat.REFUSED) && offender.isSameAddress(destination)) {
+                    departures.onRefused(failed);
+                }
             }
         }
         topology.tellAbove();
@@ -245,7 +260,25 @@ public final class Knet {
      * @param length 1..65536 bytes, copied
      */
     public void unicast(int channel, int nodeId, byte[] buffer, int offset, int length) {
-        transmitter.unicast(channel, nodeId, buffer, offset, length);
+        transmitter.unicast(channel, nodeId, buffer, offset, length, false);
+    }
+
+    /** Sends the message of the last {@link #unicast} again, under its number: a host that has it already drops it. */
+    public void repeatUnicast(int channel, int nodeId, byte[] buffer, int offset, int length) {
+        transmitter.unicast(channel, nodeId, buffer, offset, length, true);
+    }
+
+    /** Something is missing: finds out now whether a link or a host has fallen silent. Does so ten times a second at most. */
+    public void probe() {
+        if (timers.nowNanos() < nextProbeNanos) {
+            return;
+        }
+        nextProbeNanos = timers.nowNanos() + PROBE_INTERVAL_NANOS;
+        for (Host host : hosts.all()) {
+            if (Integer.bitCount(host.linksUp()) > 1 || departures.countsSilence()) {
+                inquiries.ask(host);
+            }
+        }
     }
 
     /** Whether data can be sent to the host; always for this node. */
@@ -336,6 +369,7 @@ public final class Knet {
         tick.start(Protocol.TICK_NANOS);
         heartbeat.onTick(transmitter.lastSeq());
         mtuDiscovery.onTick();
+        departures.onTick();
         topology.tellAbove();
     }
 

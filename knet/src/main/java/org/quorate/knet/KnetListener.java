@@ -13,6 +13,13 @@ public interface KnetListener {
     /** A host has its first usable link, or has lost its last. */
     void onReachabilityChanged(int hostId, boolean reachable);
 
+    /**
+     * A host is not to be waited for, as far as the configuration lets knet say so. Told once, until the host has been heard again.
+     *
+     * @param reason for the log, behind the words "node 3"
+     */
+    default void onDeparted(int hostId, String reason) {}
+
     /** One link to one host went up or down. */
     void onLinkChanged(int hostId, int link, boolean up);
 

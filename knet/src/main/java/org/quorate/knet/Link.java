@@ -17,6 +17,7 @@ final class Link {
     final IpAddress peer;
     final int port;
     final LinkStatistics statistics = new LinkStatistics();
+    final Inquiry inquiry = new Inquiry();
 
     int priority;
     long pingIntervalNanos;

@@ -42,8 +42,8 @@ final class LinkSelection {
         if (host.self) {
             return;
         }
+        route(host);
         if (mode == LinkMode.PASSIVE) {
-            selectBest(host);
             log.log(
                     Subsystem.KNET,
                     Level.INFO,
@@ -52,7 +52,6 @@ final class LinkSelection {
                     host.bestLink,
                     priority(host.link(host.bestLink)));
         } else {
-            selectAll(host);
             log.log(Subsystem.KNET, Level.INFO, "host: host: %d has %d active links", host.id, host.activeCount);
         }
         if (host.activeCount == 0) {
@@ -65,6 +64,30 @@ final class LinkSelection {
         host.reachable = reachable;
     }
 
+    /** Chooses the links for data anew, and leaves it at that: enough if a link is bypassed, or no longer. */
+    void route(Host host) {
+        if (mode == LinkMode.PASSIVE) {
+            selectBest(host);
+        } else {
+            selectAll(host);
+        }
+    }
+
+    /** A bypassed link carries data if all others are bypassed, too. */
+    private static boolean isUsable(Link link) {
+        if (!link.isActive()) {
+            return false;
+        }
+        if (link.inquiry.isBypassed) {
+            for (Link other : link.host.links) {
+                if (other != null && other.isActive() && !other.inquiry.isBypassed) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
     private static int priority(@Nullable Link link) {
         return link == null ? 0 : link.priority;
     }
@@ -72,7 +95,7 @@ final class LinkSelection {
     private static void selectBest(Host host) {
         Link best = null;
         for (Link link : host.links) {
-            if (link != null && link.isActive() && (best == null || link.priority > best.priority)) {
+            if (link != null && isUsable(link) && (best == null || link.priority > best.priority)) {
                 best = link;
             }
         }
@@ -87,7 +110,7 @@ final class LinkSelection {
     private static void selectAll(Host host) {
         host.activeCount = 0;
         for (Link link : host.links) {
-            if (link != null && link.isActive()) {
+            if (link != null && isUsable(link)) {
                 host.active[host.activeCount++] = link;
             }
         }

@@ -34,6 +34,7 @@ final class Receiver {
     private final Compression compression;
     private final PathMtuDiscovery mtuDiscovery;
     private final Heartbeat heartbeat;
+    private final Inquiries inquiries;
     private final LinkSelection selection;
     private final ControlSender control;
     private final PeerFaults faults;
@@ -53,6 +54,7 @@ final class Receiver {
             Compression compression,
             PathMtuDiscovery mtuDiscovery,
             Heartbeat heartbeat,
+            Inquiries inquiries,
             LinkSelection selection,
             ControlSender control,
             PeerFaults faults,
@@ -65,6 +67,7 @@ final class Receiver {
         this.compression = compression;
         this.mtuDiscovery = mtuDiscovery;
         this.heartbeat = heartbeat;
+        this.inquiries = inquiries;
         this.selection = selection;
         this.control = control;
         this.faults = faults;
@@ -140,6 +143,7 @@ final class Receiver {
         if (link == null) {
             return;
         }
+        host.absence.onHeard();
         switch (type) {
             case PacketHeader.DATA -> onData(link, packet, offset, length, decrypted);
             case PacketHeader.PING -> onPing(link, packet, offset, length);
@@ -187,6 +191,7 @@ final class Receiver {
             sender.onUntimedPing(ping.seq());
         }
         control.pong(link, packet, offset);
+        inquiries.onPing(link);
     }
 
     private void onPong(Link link, byte[] packet, int offset, int length) {

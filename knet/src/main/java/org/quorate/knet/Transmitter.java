@@ -17,6 +17,9 @@ import org.quorate.knet.packet.Protocol;
 final class Transmitter {
     private static final int MARGIN = 16;
 
+    /** Well within the numbers that a receiver remembers (spec 10 §6.1). */
+    private static final int OLDEST_REPEAT = 1000;
+
     private final int localNodeId;
     private final Log log;
     private final HostTable hosts;
@@ -30,6 +33,10 @@ final class Transmitter {
 
     private boolean forwarding;
     private int seq;
+
+    /** The number of the last unicast; 0 if it was not sent. */
+    private int unicastSeq;
+
     private byte[] clear = new byte[2048];
     private byte[] wire = new byte[4096];
     private int wireLength;
@@ -84,7 +91,7 @@ final class Transmitter {
                 anybody |= host.reachable;
             }
         }
-        if (!anybody || !prepare(channel, true, message, offset, length)) {
+        if (!anybody || !prepare(channel, true, 0, message, offset, length)) {
             return;
         }
         for (Host host : hosts.all()) {
@@ -94,7 +101,11 @@ final class Transmitter {
         }
     }
 
-    void unicast(int channel, int nodeId, byte[] message, int offset, int length) {
+    /** @param isRepeat whether it is the last unicast once more, and so has its number */
+    void unicast(int channel, int nodeId, byte[] message, int offset, int length, boolean isRepeat) {
+        if (!isRepeat || (seq - unicastSeq & 0xFFFF) > OLDEST_REPEAT) {
+            unicastSeq = 0;
+        }
         if (!accepts(channel, length)) {
             return;
         }
@@ -102,7 +113,8 @@ final class Transmitter {
         if (host == null || host.self || !host.reachable) {
             return;
         }
-        if (prepare(channel, false, message, offset, length)) {
+        if (prepare(channel, false, unicastSeq, message, offset, length)) {
+            unicastSeq = unicastSeq == 0 ? seq : unicastSeq;
             send(host);
         }
     }
@@ -125,7 +137,8 @@ final class Transmitter {
         }
     }
 
-    private boolean prepare(int channel, boolean broadcast, byte[] message, int offset, int length) {
+    /** @param knownSeq of a message that was sent before, else 0 */
+    private boolean prepare(int channel, boolean broadcast, int knownSeq, byte[] message, int offset, int length) {
         int model = 0;
         byte[] payload = message;
         int payloadOffset = offset;
@@ -150,16 +163,36 @@ final class Transmitter {
             log.log(Subsystem.KNET, Level.WARNING, "tx: a message of %d bytes needs %d fragments", length, count);
             return false;
         }
+        fragments = count;
+        fragment(
+                knownSeq == 0 ? nextSeq() : knownSeq,
+                channel,
+                broadcast,
+                model,
+                payload,
+                payloadOffset,
+                payloadLength,
+                mtu);
+        return true;
+    }
+
+    private int nextSeq() {
         seq = seq == 0xFFFF ? 1 : seq + 1;
         if (seq % Protocol.UNTIMED_PING_PERIOD == 0) {
             heartbeat.pingUntimed(seq);
         }
-        fragments = count;
-        fragment(channel, broadcast, model, payload, payloadOffset, payloadLength, mtu);
-        return true;
+        return seq;
     }
 
-    private void fragment(int channel, boolean broadcast, int model, byte[] payload, int offset, int length, int mtu) {
+    private void fragment(
+            int messageSeq,
+            int channel,
+            boolean broadcast,
+            int model,
+            byte[] payload,
+            int offset,
+            int length,
+            int mtu) {
         PacketProtection sealing = crypto.sending();
         int full = DataPacket.HEADER_BYTES + Math.min(mtu, length);
         reserve(full, fragments * crypto.sizes().wire(full));
@@ -170,7 +203,7 @@ final class Transmitter {
             int number = fragments == 1 ? 0 : i + 1;
             byte[] target = sealing == null ? wire : clear;
             int at = sealing == null ? wireLength : MARGIN;
-            DataPacket.encode(target, at, localNodeId, seq, model, broadcast, fragments, number, channel);
+            DataPacket.encode(target, at, localNodeId, messageSeq, model, broadcast, fragments, number, channel);
             System.arraycopy(payload, offset + begin, target, at + DataPacket.HEADER_BYTES, slice);
             int packet = DataPacket.HEADER_BYTES + slice;
             if (sealing == null) {

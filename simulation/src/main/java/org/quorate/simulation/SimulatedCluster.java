@@ -340,6 +340,11 @@ public final class SimulatedCluster {
         Impostor impostor = impostors.get(nodes.get(to).nodeId());
         if (impostor != null) {
             impostor.onArrival(link, source, ports[link], buffer, length);
+        } else if (nodes.get(to).refuses(source)) {
+            IpAddress destination = members.get(to).address(link).orElseThrow();
+            network.sendError(nowNanos, to, from, link)
+                    .ifPresent(
+                            atNanos -> schedule(atNanos, () -> nodes.get(from).onRefused(link, destination)));
         } else {
             nodes.get(to).onArrival(link, source, ports[link], buffer, length);
         }

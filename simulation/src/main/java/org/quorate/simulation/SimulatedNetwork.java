@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import org.quorate.base.RandomSource;
 import org.quorate.config.LinkParameters;
 
@@ -136,6 +137,14 @@ final class SimulatedNetwork {
             launch(nowNanos, faults, from, to, link, buffer, offset, length);
         }
         return true;
+    }
+
+    /** When an ICMP error that is sent now arrives; empty if it gets lost. */
+    OptionalLong sendError(long nowNanos, int from, int to, int link) {
+        PathFaults faults = path(from, to, link);
+        return faults.cut() || isHit(faults.loss())
+                ? OptionalLong.empty()
+                : OptionalLong.of(nowNanos + faults.delayNanos());
     }
 
     private boolean isInBurst(int path, PathFaults faults) {

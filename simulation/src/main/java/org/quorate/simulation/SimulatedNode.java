@@ -48,6 +48,7 @@ public final class SimulatedNode implements NodeOutputs {
     private final SimulatedHost host;
     private final RandomSource seeds;
     private final SocketBuffer waiting = new SocketBuffer(this::onArrival);
+    private final RefusalLimit refusals = new RefusalLimit();
     private final SimulatedDisk disk = new SimulatedDisk();
     private final SimulatedClock clock = new SimulatedClock();
     private final RingObserver ringObserver = new Packets();
@@ -66,6 +67,7 @@ public final class SimulatedNode implements NodeOutputs {
     private long busyUntilNanos;
     private boolean isDrainScheduled;
     private boolean isMuted;
+    private boolean isRefusing;
     private boolean isAddressed = true;
     private boolean isStopping;
     private int lastExitStatus = -1;
@@ -213,7 +215,26 @@ public final class SimulatedNode implements NodeOutputs {
         }
     }
 
+    /** The process dies at once. Until it is started again its machine answers datagrams with "port unreachable". */
+    public void crashProcess() {
+        node = null;
+        forgetInputs();
+        isRefusing = true;
+        cluster.onEnd(this);
+    }
+
+    /** Whether the machine answers this datagram with a refusal. */
+    boolean refuses(IpAddress source) {
+        return isRefusing && isAddressed && refusals.allows(source, cluster.nowNanos());
+    }
+
+    /** A datagram of this node was refused by the machine at that address. */
+    void onRefused(int link, IpAddress destination) {
+        input(running -> running.onPeerError(now(), link, destination, destination, "Connection refused"));
+    }
+
     private void forgetInputs() {
+        isRefusing = false;
         isPaused = false;
         isMuted = false;
         isStopping = false;

@@ -40,6 +40,9 @@ class LargeClusterTest {
         invariants.throwIfViolated();
         assertThat(formed).as("one ring: %s", Liveness.stragglers(cluster)).isTrue();
         long formedAfter = cluster.nowNanos() / 1_000_000;
+        long datagrams = cluster.datagramsSent();
+        // a join of each node to all others for each node that it hears of would be a storm
+        assertThat(datagrams).isLessThan(60L * size * size);
         String ring = cluster.node(1).node().quorumStatus().ringId().toString();
 
         cluster.nodes().forEach(history::join);
@@ -48,7 +51,7 @@ class LargeClusterTest {
         invariants.throwIfViolated();
         assertThat(Liveness.stragglers(cluster)).isEmpty();
         assertThat(cluster.node(1).node().quorumStatus().ringId()).hasToString(ring);
-        System.out.println(size + " nodes were one ring after " + formedAfter
-                + " ms of virtual time and stayed one for " + STAY_MILLIS / 1000 + " s");
+        System.out.println(size + " nodes were one ring after " + formedAfter + " ms of virtual time and " + datagrams
+                + " datagrams, and stayed one for " + STAY_MILLIS / 1000 + " s");
     }
 }

@@ -116,6 +116,11 @@ final class FailedMerges {
         gatherBeganNanos = timers.nowNanos();
     }
 
+    /** How long ago that was, in ms. */
+    long gatherMillis() {
+        return (timers.nowNanos() - gatherBeganNanos) / NANOS_PER_MS;
+    }
+
     /** The consensus timeout of this node was over without the other's agreement. */
     void onGivenUp(int nodeId) {
         givenUp.add(nodeId);

@@ -17,7 +17,10 @@ enum GatherReason {
     JOIN_IN_OPERATIONAL(12, "join during operational state"),
     JOIN_IN_COMMIT(13, "join during commit state"),
     JOIN_IN_RECOVERY(14, "join during recovery"),
-    INTERFACE_CHANGE(15, "interface change");
+    INTERFACE_CHANGE(15, "interface change"),
+
+    /** Quorate's own. */
+    MEMBER_DEPARTED(16, "a member is gone or silent");
 
     final int number;
     final String text;

@@ -1,7 +1,11 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
 import static org.quorate.config.key.TotemKeys.SEND_JOIN_MS;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.totem.queue.Sequence;
@@ -13,6 +17,14 @@ final class Membership {
     private static final int RING_SEQ_STEP = 4;
     private static final int NANOS_PER_MICRO = 1000;
 
+    /** In a gather of more nodes than this, a node's joins are a little apart, the more so the more nodes there are. */
+    private static final int FEW_NODES = 8;
+
+    private static final long JOIN_GAP_NANOS_A_NODE = 250_000;
+
+    /** After so many no join of an earlier gather is on its way any more. */
+    private static final int LATE_JOIN_PERIODS = 10;
+
     private final RingState ring;
     private final RingTimers timers;
     private final Outbox outbox;
@@ -21,6 +33,13 @@ final class Membership {
     private final SrpStats stats;
     private final TotemLog log;
     private final FailedMerges failedMerges;
+    private final TotemTransport below;
+
+    /** By node, the ring sequence in its join that had this node's present sets. */
+    private final Map<Integer, Long> consents = new HashMap<>();
+
+    private long lastJoinNanos = Long.MIN_VALUE / 2;
+    private boolean isJoinHeldBack;
 
     Membership(
             RingState ring,
@@ -30,7 +49,9 @@ final class Membership {
             RingSequenceStore store,
             SrpStats stats,
             TotemLog log,
-            FailedMerges failedMerges) {
+            FailedMerges failedMerges,
+            TotemTransport below) {
+        this.below = below;
         this.ring = ring;
         this.timers = timers;
         this.outbox = outbox;
@@ -54,6 +75,7 @@ final class Membership {
         timers.startConsensus();
         timers.stopTokenTimers();
         ring.consensus.setOnly(ring.self);
+        consents.clear();
         log.debug("entering GATHER state from %d(%s).", reason.number, reason.text);
         ring.state = TotemState.GATHER;
         stats.gatherEntered++;
@@ -65,11 +87,25 @@ final class Membership {
     /** The original sleeps a random time here; a node that never blocks lets a timer send the join. */
     private void sendJoinSoon() {
         int boundMs = ring.parameters.get(SEND_JOIN_MS);
-        if (boundMs <= 0) {
-            outbox.sendJoin();
-        } else {
+        long earlyNanos = lastJoinNanos + ring.proc.size() * JOIN_GAP_NANOS_A_NODE - timers.nowNanos();
+        if (boundMs > 0) {
             timers.startJoinDelay((long) random.nextInt(boundMs * 1000) * NANOS_PER_MICRO);
+        } else if (earlyNanos > 0 && ring.proc.size() > FEW_NODES && below.repair() != null) {
+            // one join for each node that is heard of makes a million datagrams in a cold start of a hundred
+            if (!isJoinHeldBack) {
+                isJoinHeldBack = true;
+                timers.startJoinDelay(earlyNanos);
+            }
+        } else {
+            sendJoin();
         }
+    }
+
+    /** At once. */
+    void sendJoin() {
+        lastJoinNanos = timers.nowNanos();
+        isJoinHeldBack = false;
+        outbox.sendJoin();
     }
 
     /** The join timer expired. */
@@ -77,6 +113,10 @@ final class Membership {
         if (ring.state == TotemState.GATHER || ring.state == TotemState.COMMIT) {
             sendJoinSoon();
             timers.startJoin();
+            LossRepair repair = below.repair();
+            if (repair != null) {
+                repair.probe();
+            }
         }
     }
 
@@ -99,7 +139,9 @@ final class Membership {
         noteLeave(join);
         if (hasMySets(join)) {
             if (!join.isLeave()) {
-                ring.consensus.add(join.systemFrom);
+                if (ring.consensus.add(join.systemFrom)) {
+                    consents.put(join.systemFrom, join.ringSeq);
+                }
             }
             if (isAgreed()) {
                 if (ring.failedToReceive) {
@@ -125,6 +167,19 @@ final class Membership {
         if (!hasMySets(join) && tellsNews(join)) {
             merge(join);
         }
+    }
+
+    /**
+     * Whether a member of the ring being formed has gone on to other members since it agreed, and so will not take the commit token. The
+     * original waits a token timeout for it. While a node's ring sequence stays the same its sets only grow, so a join with more in it is the
+     * later one, in whatever order they came.
+     */
+    boolean withdrawsConsent(MembJoin join) {
+        Long agreedAt = consents.get(join.systemFrom);
+        if (below.repair() == null || agreedAt == null || agreedAt != join.ringSeq || !tellsNews(join)) {
+            return false;
+        }
+        return ring.newMembers.contains(join.systemFrom) && !ring.newMembers.equalsSet(agreedBy(join));
     }
 
     private void noteLeave(MembJoin join) {
@@ -164,10 +219,33 @@ final class Membership {
         if (NodeIds.contains(join.failedList, ring.self)) {
             ring.failed.add(join.systemFrom);
             failedMerges.onAccusedBy(join.systemFrom);
-        } else if (ring.members.contains(join.systemFrom)) {
+        } else if (ring.members.contains(join.systemFrom) || speaksForMost(join)) {
             ring.failed.addAll(join.failedList);
         }
         return ring.proc.size() + ring.failed.size() > before;
+    }
+
+    /**
+     * Whether to take the failed list of a processor outside my ring after all: it leaves most of those who gather together, more than my ring
+     * has, and comes too late to be one of an earlier gather. Else a node that hears two sides which do not hear each other is given up by both, or stays with the
+     * smaller one, and makes the larger one gather for ever (spec 20 §4.11).
+     */
+    private boolean speaksForMost(MembJoin join) {
+        long lateMs = Math.min(
+                LATE_JOIN_PERIODS * (long) ring.parameters.get(JOIN_MS), ring.parameters.get(CONSENSUS_MS) / 2);
+        return below.repair() != null
+                && ring.state == TotemState.GATHER
+                && failedMerges.gatherMillis() >= lateMs
+                && agreedBy(join).length > Math.max(ring.proc.size() / 2, ring.members.size());
+    }
+
+    /** The members of the ring that a join asks for. */
+    private static int[] agreedBy(MembJoin join) {
+        NodeSet proc = new NodeSet();
+        proc.addAll(join.procList);
+        NodeSet failed = new NodeSet();
+        failed.addAll(join.failedList);
+        return proc.minus(failed);
     }
 
     // -------------------------------------------------------------- consensus
@@ -238,6 +316,9 @@ final class Membership {
 
     /** Fills my entry, makes the new ring seq durable and passes the token on (spec 20 §4.2). */
     void enterCommit(CommitToken token) {
+        if (isJoinHeldBack) {
+            sendJoin();
+        }
         if (!ring.oldRingStateSaved) {
             ring.oldRingStateSaved = true;
             ring.oldRingId = ring.ringId;

@@ -47,17 +47,23 @@ final class Ordering {
         return ring.state == TotemState.RECOVERY ? recovery : regular;
     }
 
-    /** Keeps a received message of the current ring, unless it is known or out of the window. */
-    void store(McastMessage header, byte[] buffer, int offset, int length) {
+    /**
+     * Keeps a received message of the current ring, unless it is known or out of the window.
+     *
+     * @return whether it is kept
+     */
+    boolean store(McastMessage header, byte[] buffer, int offset, int length) {
         SortQueue queue = current();
         int seq = header.seq;
-        if (queue.isInRange(seq) && !queue.contains(seq)) {
+        boolean isNew = queue.isInRange(seq) && !queue.contains(seq);
+        if (isNew) {
             queue.put(seq, pool.copyOf(buffer, offset, length));
             if (Sequence.lt(ring.highSeqReceived, seq)) {
                 ring.highSeqReceived = seq;
             }
         }
         advanceAru();
+        return isNew;
     }
 
     /** Raises my aru over what is there without a gap. */

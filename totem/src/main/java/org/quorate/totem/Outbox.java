@@ -24,6 +24,8 @@ final class Outbox {
     private final byte[] storedToken = new byte[CommitToken.MAX_BYTES];
     private int storedTokenLength;
     private int storedTokenTarget;
+    private boolean hasStoredTokenLeft;
+    private Runnable afterToken = () -> {};
 
     private final McastMessage mcast = new McastMessage();
     private int mcastsSent;
@@ -38,6 +40,11 @@ final class Outbox {
 
     void observe(RingObserver newObserver) {
         observer = newObserver;
+    }
+
+    /** What is done whenever a token has left for another member. */
+    void afterToken(Runnable action) {
+        afterToken = action;
     }
 
     /** The current sets to all, this node included (spec 20 §4.3). */
@@ -113,6 +120,7 @@ final class Outbox {
 
     /** Addresses the token to the next member and keeps it; {@link #sendStoredToken} sends it. */
     void storeToken(OrfToken token) {
+        hasStoredTokenLeft = false;
         storedTokenTarget = ring.nextMember();
         token.header.targetNodeId = below.usesTargetNodeId() ? storedTokenTarget : 0;
         storedTokenLength = token.encode(storedToken, 0);
@@ -135,10 +143,19 @@ final class Outbox {
         }
         stats.orfTokenTx++;
         observer.onSend(storedToken, 0, storedTokenLength);
-        if (storedTokenTarget == ring.self) {
-            echo(storedToken, storedTokenLength);
-        } else {
+        hasStoredTokenLeft = storedTokenTarget != ring.self;
+        if (hasStoredTokenLeft) {
             below.unicast(storedTokenTarget, storedToken, 0, storedTokenLength);
+            afterToken.run();
+        } else {
+            echo(storedToken, storedTokenLength);
+        }
+    }
+
+    /** In case it was lost; the next member gets it once. */
+    void repeatStoredToken(LossRepair repair) {
+        if (hasStoredTokenLeft) {
+            repair.repeat(storedTokenTarget, storedToken, 0, storedTokenLength);
         }
     }
 

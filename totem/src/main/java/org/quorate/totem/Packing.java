@@ -26,12 +26,14 @@ final class Packing {
     private final MessagePool pool;
     private final SendQueues queues;
     private final SrpStats stats;
+    private final LossGauge losses;
     private final int queueSlots;
     private final McastMessage mcast = new McastMessage();
     private final int[] partLengths = new int[MAX_PARTS + 1];
 
     private int netMtu;
     private int packetLimit;
+    private int packetWeight;
     private int dataStart;
     private @Nullable MessageBuffer packet;
     private int size;
@@ -40,7 +42,8 @@ final class Packing {
     private int nextFragment = 1;
 
     /** @param configured as for {@link #setMtu} */
-    Packing(int configured, RingState ring, MessagePool pool, SendQueues queues, SrpStats stats) {
+    Packing(int configured, RingState ring, MessagePool pool, SendQueues queues, SrpStats stats, LossGauge losses) {
+        this.losses = losses;
         this.ring = ring;
         this.pool = pool;
         this.queues = queues;
@@ -144,7 +147,9 @@ final class Packing {
     private MessageBuffer openPacket() {
         MessageBuffer open = packet;
         if (open == null) {
-            packetLimit = netMtu - PackedLayout.FIXED_BYTES;
+            int bytes = Math.clamp(losses.packetBytes(), MIN_NET_MTU, netMtu);
+            packetWeight = Math.ceilDiv(bytes * SendQueues.SLOT_WEIGHT, netMtu);
+            packetLimit = bytes - PackedLayout.FIXED_BYTES;
             dataStart = McastMessage.HEADER_BYTES + PackedLayout.FIXED_BYTES + 2 * Math.min(MAX_PARTS, packetLimit);
             open = pool.acquire(dataStart + packetLimit);
             packet = open;
@@ -178,7 +183,9 @@ final class Packing {
         mcast.encode(full.bytes, full.offset);
         int at = full.offset + McastMessage.HEADER_BYTES;
         PackedLayout.encode(full.bytes, at, fragmented, continuation, parts, partLengths);
-        queues.add(rightSized(full));
+        MessageBuffer queued = rightSized(full);
+        queued.weight = packetWeight;
+        queues.add(queued);
         stats.mcastTx++;
         continuation = fragmented;
         packet = null;

@@ -13,6 +13,9 @@ import org.quorate.totem.wire.McastMessage;
  * one.
  */
 final class SendQueues {
+    /** The weight of a packet that was packed for the full size. Those that were cut smaller share slots. */
+    static final int SLOT_WEIGHT = 1024;
+
     private static final int FRAGMENTED_AT = McastMessage.HEADER_BYTES + 4;
 
     private final RingState ring;
@@ -47,7 +50,7 @@ final class SendQueues {
 
     /** Slots used of the queue that takes new messages. */
     int used() {
-        return ring.waitingTransAck ? trans.size() : regular.size();
+        return Math.ceilDiv((ring.waitingTransAck ? trans : regular).weight(), SLOT_WEIGHT);
     }
 
     void add(MessageBuffer packet) {

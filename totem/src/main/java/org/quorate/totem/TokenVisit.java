@@ -14,6 +14,8 @@ import org.quorate.totem.wire.OrfToken;
 
 /** What a node does while it has the token, in OPERATIONAL and RECOVERY, in the order of spec 20 §5.1. */
 final class TokenVisit {
+    private static final int VISITS_OF_A_ROTATION = 2;
+
     private final RingState ring;
     private final RingTimers timers;
     private final Outbox outbox;
@@ -27,7 +29,9 @@ final class TokenVisit {
     private final SrpStats stats;
     private final TotemLog log;
     private final TotemListener above;
-    private final StringBuilder requested = new StringBuilder();
+    private final TokenWatch watch;
+    private final LossGauge losses;
+    private final RetransmitLines retransmitLines;
 
     /** Whether this visit passes the token on rather than holding it. */
     private boolean forward;
@@ -44,7 +48,13 @@ final class TokenVisit {
             Packing packing,
             SrpStats stats,
             TotemLog log,
-            TotemListener above) {
+            TotemListener above,
+            TokenWatch watch,
+            LossGauge losses,
+            RetransmitLines retransmitLines) {
+        this.watch = watch;
+        this.losses = losses;
+        this.retransmitLines = retransmitLines;
         this.ring = ring;
         this.timers = timers;
         this.outbox = outbox;
@@ -71,6 +81,7 @@ final class TokenVisit {
         if (isStale(token)) {
             return;
         }
+        watch.onVisit();
         ring.isInstalledByAll = ring.state == TotemState.OPERATIONAL;
         releaseWhatAllHave(token);
         safePoints.onVisit();
@@ -144,7 +155,7 @@ final class TokenVisit {
         if (token.requestCount() == 0) {
             return 0;
         }
-        logRequests(token);
+        retransmitLines.tell(token);
         SortQueue queue = ordering.current();
         int sent = 0;
         int i = 0;
@@ -157,6 +168,7 @@ final class TokenVisit {
             outbox.sendAgain(message);
             token.removeRequest(i);
             stats.mcastRetx++;
+            losses.onLoss();
             sent++;
         }
         return sent;
@@ -170,26 +182,20 @@ final class TokenVisit {
         return queue.get(seq);
     }
 
-    private void logRequests(OrfToken token) {
-        log.debug("Retransmit List %d", token.requestCount());
-        requested.setLength(0);
-        for (int i = 0; i < token.requestCount(); i++) {
-            requested.append(Integer.toHexString(token.requestSeq(i))).append(' ');
-        }
-        log.notice("Retransmit List: %s", requested);
-    }
-
-    /** Asks for what is missing, each number from its 5th visit on. */
+    /** Asks for what is missing, each number from its 5th visit on; where losses are known, a whole rotation is proof enough. */
     private void requestMissing(OrfToken token) {
         SortQueue queue = ordering.current();
         if (Sequence.lte(token.seq, ring.aru)) {
             return;
         }
+        int visits = ring.parameters.get(MISS_COUNT_CONST);
+        if (losses.isLossy()) {
+            visits = Math.min(visits, VISITS_OF_A_ROTATION);
+        }
         for (int seq = ring.aru + 1; !token.isRequestListFull() && queue.isInRange(seq); seq++) {
-            if (!queue.contains(seq)
-                    && queue.countMiss(seq) >= ring.parameters.get(MISS_COUNT_CONST)
-                    && !token.requests(seq)) {
+            if (!queue.contains(seq) && queue.countMiss(seq) >= visits && !token.requests(seq)) {
                 token.addRequest(ring.ringId, seq);
+                losses.onLoss();
             }
             if (seq == token.seq) {
                 return;
@@ -220,6 +226,7 @@ final class TokenVisit {
             MessageBuffer message = queues.next();
             queue.put(seq, message);
             outbox.sendNew(message, seq);
+            losses.onPacket(message.length);
             token.seq = seq;
             ring.highSeqReceived = seq;
             sent++;
@@ -253,6 +260,17 @@ final class TokenVisit {
 
     // ------------------------------------------------------------ passing it on
 
+    /**
+     * A held token would bring one retransmission in most of a second. But a member that gets none at all must not count its way out of the
+     * ring any sooner than with corosync, so it lets the ring rest long before that.
+     */
+    private boolean isHeldTooEarly(OrfToken token) {
+        return ring.tokenHeld
+                && losses.isLossy()
+                && Sequence.lt(ring.aru, token.seq)
+                && ring.aruCount < ring.parameters.get(FAIL_RECV_CONST) / 4;
+    }
+
     private void passOn(OrfToken token) {
         ring.lastTokenSeq = token.tokenSeq;
         token.tokenSeq++;
@@ -274,6 +292,9 @@ final class TokenVisit {
         }
         if (ring.state == TotemState.OPERATIONAL) {
             ordering.deliver(ring.highSeqReceived);
+        }
+        if (isHeldTooEarly(token)) {
+            watch.askForToken();
         }
         if (!ring.left) {
             above.onTokenSent();

@@ -47,6 +47,8 @@ public final class Totem implements OrderedSender {
     private final RingTimers ringTimers;
     private final PauseDetector pauses;
     private final Outbox outbox;
+    private final LossGauge losses;
+    private final TokenWatch watch;
     private final FailedMerges failedMerges;
     private final Membership membership;
     private final Assembly assembly;
@@ -89,12 +91,15 @@ public final class Totem implements OrderedSender {
         ringTimers = new RingTimers(timers, ring, new Expiries());
         pauses = new PauseDetector(ring, timers);
         outbox = new Outbox(ring, below, loopback, stats);
+        losses = new LossGauge(below);
+        watch = new TokenWatch(ring, timers, below, outbox, losses);
+        outbox.afterToken(watch::onSent);
         failedMerges = new FailedMerges(ring, ringTimers, this.log);
-        membership = new Membership(ring, ringTimers, outbox, random, store, stats, this.log, failedMerges);
+        membership = new Membership(ring, ringTimers, outbox, random, store, stats, this.log, failedMerges, below);
         assembly = new Assembly(above, this.log, stats);
         ordering = new Ordering(ring, this.log, pool, assembly);
         queues = new SendQueues(ring, pool, this.log);
-        packing = new Packing(below.packingMtu(parameters.get(NETMTU)), ring, pool, queues, stats);
+        packing = new Packing(below.packingMtu(parameters.get(NETMTU)), ring, pool, queues, stats, losses);
         queues.onSwitch(packing::flushBeforeSwitch);
         configurations = new Configurations(assembly, above);
         recovery = new Recovery(
@@ -123,7 +128,10 @@ public final class Totem implements OrderedSender {
                 packing,
                 stats,
                 this.log,
-                above);
+                above,
+                watch,
+                losses,
+                new RetransmitLines(timers, below, this.log));
         this.log.debug("waiting_trans_ack changed to %d", 1);
         this.log.parameters(parameters, Packing.effectiveMtu(parameters.get(NETMTU)), true);
     }
@@ -178,6 +186,28 @@ public final class Totem implements OrderedSender {
         }
     }
 
+    /**
+     * Forms a new ring without a member at once, and tells the others by the failed list of its joins. Only where all who gather will believe
+     * that list: they ignore one of a node outside of their ring (spec 20 §4.7), and would give up this node, too. Else the timeouts decide.
+     *
+     * @param reason for the log, behind the words "node 3"
+     */
+    public void giveUp(int nodeId, String reason) {
+        if (!isRunning() || nodeId == ring.self || !ring.members.contains(nodeId) || ring.failed.contains(nodeId)) {
+            return;
+        }
+        if (ring.isInstalledByAll && ring.members.isSuperset(ring.proc.minus(ring.failed))) {
+            log.notice(
+                    "A processor failed, forming new configuration: node %s %s.",
+                    Integer.toUnsignedString(nodeId), reason);
+            if (ring.state == TotemState.RECOVERY) {
+                recovery.breakOff();
+            }
+            ring.failed.add(nodeId);
+            membership.enterGather(GatherReason.MEMBER_DEPARTED);
+        }
+    }
+
     private boolean isRunning() {
         return ring.started && !ring.left;
     }
@@ -228,10 +258,7 @@ public final class Totem implements OrderedSender {
 
     @Override
     public void requestToken() {
-        if (ring.tokenHeld && ring.state == TotemState.OPERATIONAL && isRunning()) {
-            ring.tokenHeld = false;
-            outbox.sendHoldCancel();
-        }
+        watch.askForToken();
     }
 
     /**
@@ -439,7 +466,11 @@ public final class Totem implements OrderedSender {
         switch (ring.state) {
             case OPERATIONAL -> {
                 if (!mcast.isEncapsulated()) {
-                    ordering.store(mcast, buffer, offset, length);
+                    if (ordering.store(mcast, buffer, offset, length)) {
+                        losses.onPacket(length);
+                    } else {
+                        losses.onLoss();
+                    }
                     ordering.deliver(ring.highSeqReceived);
                 }
             }
@@ -529,7 +560,7 @@ public final class Totem implements OrderedSender {
             }
             case GATHER -> membership.processJoin(join);
             case COMMIT -> {
-                if (isOfFormingRing(join)) {
+                if (isOfFormingRing(join) || membership.withdrawsConsent(join)) {
                     membership.processJoinWhileForming(join);
                     membership.enterGather(GatherReason.JOIN_IN_COMMIT);
                 }
@@ -622,6 +653,9 @@ public final class Totem implements OrderedSender {
             outbox.sendStoredToken();
             ringTimers.startTokenRetransmit();
         }
+        if (ring.state == TotemState.OPERATIONAL) {
+            watch.expect();
+        }
     }
 
     private void onTokenLoss() {
@@ -700,7 +734,7 @@ public final class Totem implements OrderedSender {
         @Override
         public void onJoinDelay() {
             if (ring.state == TotemState.GATHER) {
-                outbox.sendJoin();
+                membership.sendJoin();
             }
         }
 

@@ -1,5 +1,7 @@
 package org.quorate.totem;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What totem needs of the network below (spec 20 §8). Calls only collect; nothing is looped back: totem delivers to itself what
  * its node must receive of its own. Bytes are copied before a call returns.
@@ -25,6 +27,11 @@ public interface TotemTransport {
      */
     default int packingMtu(int configured) {
         return configured;
+    }
+
+    /** What the transport does to make up for losses sooner than the ring's timers would; null if nothing, or if it is not to now. */
+    default @Nullable LossRepair repair() {
+        return null;
     }
 
     /** Multicasts this machine refused to send since one left; always 0 with knet, as with the original. */

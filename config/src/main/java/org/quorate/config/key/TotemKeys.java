@@ -10,6 +10,9 @@ public final class TotemKeys {
 
     private static final int MIN_TIMEOUT_MS = 30;
 
+    /** A collection of garbage or a burst of loss can last a good part of this. */
+    private static final int MIN_SILENCE_MS = 500;
+
     // ---- what only a start reads
 
     public static final Key VERSION =
@@ -227,6 +230,24 @@ public final class TotemKeys {
             .byDefault(0)
             .means("a node that joins with a lower one than the others ends; 0: not compared");
 
+    // ---- Quorate's own
+
+    public static final Key FAST_RECOVERY = TOTEM.text("fast_recovery")
+            .flag(true)
+            .means(
+                    "Quorate's own, with knet: lost tokens, lost packets and dead links are made up for in milliseconds");
+
+    public static final Key FAST_FAILOVER = TOTEM.text("fast_failover")
+            .flag(true)
+            .means("Quorate's own, with knet: a node whose machine says that its process is gone is given up at once");
+
+    public static final Key SILENCE_TIMEOUT_MS = TOTEM.millis("silence_timeout")
+            .byDefault(0)
+            .range("0, or " + MIN_SILENCE_MS + " or more")
+            .check(TotemKeys::checkSilence)
+            .means(
+                    "Quorate's own, with knet: a node that answers on no link for so long is given up; 0: after token + consensus");
+
     static {
         TOTEM.u32("nodeid").means("no effect; ids are in the node list");
         TOTEM.text("cluster_uuid").means("no effect; pcs writes it");
@@ -265,6 +286,13 @@ public final class TotemKeys {
         return percent <= 100
                 ? null
                 : "The token warning parameter (" + (int) percent + "%) must be between 0 (disabled) and 100.";
+    }
+
+    private static @Nullable String checkSilence(long ms, KeyValues unused) {
+        return ms == 0 || ms >= MIN_SILENCE_MS
+                ? null
+                : "The silence_timeout parameter (" + ms + " ms) may not be less than (" + MIN_SILENCE_MS
+                        + " ms). Remove it to wait as long as corosync does.";
     }
 
     private static @Nullable String checkConsensus(long ms, KeyValues others) {

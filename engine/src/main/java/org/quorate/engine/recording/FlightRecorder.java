@@ -61,7 +61,7 @@ public final class FlightRecorder implements InputRecorder {
             long epochMillis,
             long nanos) {
         this.host = host;
-        this.origin = new Origin(product, nodeId, epochMillis, nanos, configurationFile, stored, host.take());
+        this.origin = new Origin(product, nodeId, epochMillis, nanos, configurationFile, stored, host.take(), false);
         this.ring = new SegmentRing(capacity);
     }
 

@@ -14,6 +14,7 @@ import org.quorate.engine.StoredState;
  * @param configurationFile path of corosync.conf
  * @param stored what the node remembered
  * @param host what the machine answered while the configuration was read
+ * @param hasTimeoutsOnly as {@link org.quorate.engine.NodeSurroundings#hasTimeoutsOnly}; a file tells it by its layout
  */
 record Origin(
         String product,
@@ -22,7 +23,8 @@ record Origin(
         long nanos,
         String configurationFile,
         StoredState stored,
-        List<HostAnswer> host) {
+        List<HostAnswer> host,
+        boolean hasTimeoutsOnly) {
     Origin {
         host = List.copyOf(host);
     }
@@ -39,7 +41,7 @@ record Origin(
         host.forEach(answer -> answer.write(out));
     }
 
-    static Origin read(ByteSource in) throws DamagedRecordingException {
+    static Origin read(ByteSource in, boolean hasTimeoutsOnly) throws DamagedRecordingException {
         String product = in.text();
         int nodeId = (int) in.signed();
         long epochMillis = in.signed();
@@ -53,6 +55,6 @@ record Origin(
         if (!in.isAtEnd()) {
             throw in.damaged("more follows than belongs there");
         }
-        return new Origin(product, nodeId, epochMillis, nanos, file, stored, host);
+        return new Origin(product, nodeId, epochMillis, nanos, file, stored, host, hasTimeoutsOnly);
     }
 }

@@ -11,14 +11,15 @@ import java.util.zip.CRC32C;
 /**
  * What a flight recorder held at one moment. In a file: a magic line, then blocks of a type, a length, a checksum and bytes; first
  * the origin, then segments, then the end, without which the file is cut off. Layout 1 was as 2 is, without the byte in front of
- * the origin that says whether payloads are in it.
+ * the origin that says whether payloads are in it. Layout 3 is as 2, too, but its node may find failures sooner than by timeouts.
  */
 public final class Recording {
     /** First bytes of every file, the version of its layout in them. */
-    private static final byte[] MAGIC = "quorate recording 2\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "quorate recording 3\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final int VERSION_AT = MAGIC.length - 2;
     private static final char FIRST_LAYOUT = '1';
+    private static final char TIMEOUTS_LAYOUT = '2';
     private static final int PAYLOADS = 1;
 
     private static final int ORIGIN = 1;
@@ -131,7 +132,11 @@ public final class Recording {
 
     /** Writes the file's content, compressed. */
     public void writeTo(OutputStream out) throws IOException {
-        out.write(MAGIC);
+        byte[] magic = MAGIC.clone();
+        if (origin.hasTimeoutsOnly()) {
+            magic[VERSION_AT] = TIMEOUTS_LAYOUT;
+        }
+        out.write(magic);
         ByteSink block = new ByteSink();
         block.u8(payloads ? PAYLOADS : 0);
         origin.write(block);
@@ -168,7 +173,7 @@ public final class Recording {
      * @throws DamagedRecordingException if it is none, or not whole
      */
     public static Recording read(byte[] file) throws DamagedRecordingException {
-        boolean firstLayout = layout(file) == FIRST_LAYOUT;
+        char layout = layout(file);
         Origin origin = null;
         boolean payloads = true;
         List<Segment> segments = new ArrayList<>();
@@ -196,8 +201,8 @@ public final class Recording {
             ByteSource in = new ByteSource(file, body, length, "the block at byte " + at);
             at = body + length;
             if (type == ORIGIN) {
-                payloads = firstLayout || in.u8() == PAYLOADS;
-                origin = Origin.read(in);
+                payloads = layout == FIRST_LAYOUT || in.u8() == PAYLOADS;
+                origin = Origin.read(in, layout <= TIMEOUTS_LAYOUT);
             } else if (type == SEGMENT) {
                 segments.add(next(segments, Segment.read(in)));
             } else if (origin != null) {
@@ -216,10 +221,10 @@ public final class Recording {
             throw new DamagedRecordingException("the recording is cut off: it ends after " + file.length + " bytes");
         }
         char layout = (char) file[VERSION_AT];
-        boolean known = layout == FIRST_LAYOUT || layout == (char) MAGIC[VERSION_AT];
+        boolean known = layout >= FIRST_LAYOUT && layout <= (char) MAGIC[VERSION_AT];
         if (!known || file[VERSION_AT + 1] != '\n') {
             throw new DamagedRecordingException("this is a recording of layout " + layout
-                    + ", and this program reads layouts 1 and 2: use the program that wrote it");
+                    + ", and this program reads layouts 1 to 3: use the program that wrote it");
         }
         return layout;
     }

@@ -102,7 +102,8 @@ final class ReplayedNode {
                         outputs,
                         (parameters, random) -> new ReplayedProtection(parameters),
                         codecs,
-                        recorder));
+                        recorder,
+                        origin.hasTimeoutsOnly()));
         clients = factory.create(node, () -> nanos);
         outputs.connect(clients::end);
     }

@@ -44,6 +44,7 @@ import org.quorate.engine.StoredState;
 final class ReplayTest {
     private static final String CONF = "/etc/corosync/corosync.conf";
     private static final String LITTLE_MEMORY = "little-memory";
+    private static final String BY_TIMEOUTS = "by-timeouts";
     private static final String INLINE = "correct-horse-battery-staple-".repeat(6);
 
     private final RecordedHost machine = RecordedHost.node1("node1");
@@ -55,7 +56,8 @@ final class ReplayTest {
 
     ReplayTest(TestInfo test) {
         long capacity = test.getTags().contains(LITTLE_MEMORY) ? 0 : 1 << 24;
-        write("crypto_cipher: aes256\ncrypto_hash: sha256\nkey: " + INLINE + "\n");
+        String timing = test.getTags().contains(BY_TIMEOUTS) ? "fast_recovery: no\nfast_failover: no\n" : "";
+        write(timing + "crypto_cipher: aes256\ncrypto_hash: sha256\nkey: " + INLINE + "\n");
         if (!(ConfigurationReader.read(CONF, host) instanceof ConfigurationResult.Accepted accepted)) {
             throw new AssertionError("the configuration is refused");
         }
@@ -447,10 +449,11 @@ final class ReplayTest {
 
     /** Files that were written before there were any without payloads. */
     @Test
+    @Tag(BY_TIMEOUTS)
     void theFirstLayoutIsStillRead() throws IOException, DamagedRecordingException {
         Recording recording = live();
         byte[] file = file(recording);
-        int magic = "quorate recording 2\n".length();
+        int magic = "quorate recording 3\n".length();
         int length = Endian.LITTLE.getInt(file, magic + 1);
         int body = magic + 9;
         CRC32C sum = new CRC32C();
@@ -472,8 +475,8 @@ final class ReplayTest {
                         Recording.read("totem {\n version: 2\n}\n more and more".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
                 .hasMessage("this is not a recording of quorate");
-        assertThatThrownBy(() -> Recording.read("quorate recording 3\n...".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> Recording.read("quorate recording 4\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessageContaining("layout 3, and this program reads layouts 1 and 2");
+                .hasMessageContaining("layout 4, and this program reads layouts 1 to 3");
     }
 }

@@ -118,7 +118,7 @@ final class RealStage implements Stage {
     private void apply(Action.NodeVerb verb, int id) {
         ClusterNode node = cluster.node(id);
         switch (verb) {
-            case KILL -> {
+            case KILL, CRASH -> {
                 paused.remove(id);
                 node.kill();
             }

@@ -200,6 +200,8 @@ public sealed interface Action {
     enum NodeVerb {
         /** The machine loses power. */
         KILL,
+        /** The process dies. Its machine goes on, and refuses what comes for it. */
+        CRASH,
         /** The process starts, with what is on the disk. */
         START,
         /** The process is stopped in good order. */
@@ -225,6 +227,11 @@ public sealed interface Action {
                 case KILL -> {
                     if (node.isRunning()) {
                         node.crash();
+                    }
+                }
+                case CRASH -> {
+                    if (node.isRunning()) {
+                        node.crashProcess();
                     }
                 }
                 case START -> {

@@ -28,7 +28,7 @@ public final class RandomDeviceScenario {
     /** Only with options that promise one quorate partition. */
     public static Scenario of(long seed) {
         RandomDeviceScenario drawn = new RandomDeviceScenario(seed);
-        Setup setup = drawn.setup();
+        Setup setup = RandomScenario.withDetectionOfSeed(drawn.setup());
         for (int fault = 0; fault < FAULTS; fault++) {
             drawn.addFault();
             drawn.atMillis += drawn.span();
@@ -84,7 +84,9 @@ public final class RandomDeviceScenario {
             case 9 -> add(new DeviceActions.OfHeuristics(node, false), new DeviceActions.OfHeuristics(node, true));
             case 10 ->
                 add(
-                        new Action.OfNode(oneOf(List.of(Action.NodeVerb.KILL, Action.NodeVerb.LEAVE)), node),
+                        new Action.OfNode(
+                                oneOf(List.of(Action.NodeVerb.KILL, Action.NodeVerb.CRASH, Action.NodeVerb.LEAVE)),
+                                node),
                         new Action.OfNode(Action.NodeVerb.START, node));
             case 11 ->
                 add(new Action.OfNode(Action.NodeVerb.PAUSE, node), new Action.OfNode(Action.NodeVerb.RESUME, node));

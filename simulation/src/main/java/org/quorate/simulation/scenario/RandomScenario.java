@@ -62,7 +62,7 @@ public final class RandomScenario {
         setup = setup.withTraffic(random.nextInt(3) == 0 ? Traffic.LIGHT : Traffic.NONE)
                 .withFiles(1 + random.nextInt(3))
                 .withSeed(random.nextLong());
-        return setup.withMajorityWrites(setup.seed() % 2 == 0);
+        return withDetectionOfSeed(setup.withMajorityWrites(setup.seed() % 2 == 0));
     }
 
     /** Faults of a kind for as long as asked for, in a given cluster; drawn from the setup's seed. */
@@ -91,8 +91,17 @@ public final class RandomScenario {
             setup = setup.withCrypto("aes256 sha256");
         }
         setup = withRandomQuorum(setup, random);
-        return setup.withTraffic(random.nextInt(3) == 0 ? Traffic.LIGHT : Traffic.MIXED)
-                .withSeed(random.nextLong());
+        return withDetectionOfSeed(setup.withTraffic(random.nextInt(3) == 0 ? Traffic.LIGHT : Traffic.MIXED)
+                .withSeed(random.nextLong()));
+    }
+
+    /** Mostly the defaults; else corosync's timing, which udpu has in any case, or the least patience there can be. */
+    static Setup withDetectionOfSeed(Setup setup) {
+        return switch (Math.floorMod(setup.seed(), 5)) {
+            case 0 -> setup.withTotem("fast_recovery: no").withTotem("fast_failover: no");
+            case 1 -> setup.withTotem("silence_timeout: 500");
+            default -> setup;
+        };
     }
 
     private static Setup withRandomQuorum(Setup setup, RandomSource random) {
@@ -197,7 +206,8 @@ public final class RandomScenario {
 
     private Action nodeFault() {
         return switch (random.nextInt(9)) {
-            case 0, 1 -> new Action.OfNode(Action.NodeVerb.KILL, node());
+            case 0 -> new Action.OfNode(Action.NodeVerb.KILL, node());
+            case 1 -> new Action.OfNode(Action.NodeVerb.CRASH, node());
             case 2 -> new Action.OfNode(Action.NodeVerb.START, node());
             case 3 -> new Action.OfNode(Action.NodeVerb.LEAVE, node());
             case 4 -> new Action.OfNode(Action.NodeVerb.PAUSE, node());

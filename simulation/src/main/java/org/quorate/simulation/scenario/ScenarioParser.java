@@ -34,6 +34,7 @@ public final class ScenarioParser {
             "corrupt",
             "mtu",
             "kill",
+            "crash",
             "start",
             "leave",
             "pause",

@@ -10,6 +10,9 @@ public final class MessageBuffer {
     /** Bytes of the message. */
     public int length;
 
+    /** How much of a send queue it takes while it waits there; see {@link SendQueue#weight}. */
+    public int weight;
+
     MessageBuffer(int capacity) {
         bytes = new byte[capacity];
     }

@@ -9,6 +9,7 @@ public final class SendQueue {
     private @Nullable MessageBuffer[] ring = new MessageBuffer[64];
     private int first;
     private int size;
+    private int weight;
 
     public SendQueue(MessagePool pool) {
         this.pool = pool;
@@ -16,6 +17,11 @@ public final class SendQueue {
 
     public int size() {
         return size;
+    }
+
+    /** The sum of the messages' weights, in a unit that those who add choose. */
+    public int weight() {
+        return weight;
     }
 
     public boolean isEmpty() {
@@ -30,6 +36,7 @@ public final class SendQueue {
             ring = larger;
         }
         ring[(first + size++) & (ring.length - 1)] = message;
+        weight += message.weight;
     }
 
     /** The oldest message, which the caller owns from now on. */
@@ -41,6 +48,7 @@ public final class SendQueue {
         ring[first] = null;
         first = (first + 1) & (ring.length - 1);
         size--;
+        weight -= message.weight;
         return message;
     }
 

@@ -1,0 +1,40 @@
+package org.quorate.totem;
+
+import org.quorate.base.time.Timers;
+import org.quorate.totem.wire.OrfToken;
+
+/** The log's "Retransmit List". A ring that goes on at full speed through losses would write thousands a second. */
+final class RetransmitLines {
+    private static final long INTERVAL_NANOS = 1_000_000_000;
+
+    private final Timers timers;
+    private final TotemTransport below;
+    private final TotemLog log;
+    private long nextNanos;
+    private int leftOut;
+
+    RetransmitLines(Timers timers, TotemTransport below, TotemLog log) {
+        this.timers = timers;
+        this.below = below;
+        this.log = log;
+    }
+
+    /** The token has requests. */
+    void tell(OrfToken token) {
+        log.debug("Retransmit List %d", token.requestCount());
+        if (below.repair() != null && timers.nowNanos() < nextNanos) {
+            leftOut++;
+            return;
+        }
+        nextNanos = timers.nowNanos() + INTERVAL_NANOS;
+        StringBuilder requested = new StringBuilder();
+        for (int i = 0; i < token.requestCount(); i++) {
+            requested.append(Integer.toHexString(token.requestSeq(i))).append(' ');
+        }
+        if (leftOut > 0) {
+            requested.append("(and ").append(leftOut).append(" lists since the last line)");
+            leftOut = 0;
+        }
+        log.notice("Retransmit List: %s", requested.toString());
+    }
+}
