@@ -257,6 +257,21 @@ public final class Cluster implements AutoCloseable {
         return blind;
     }
 
+    /** Waits until each node says that exactly these links to each other node are connected. */
+    public void awaitLinks(Duration limit, List<Integer> links) {
+        for (ClusterNode node : nodes()) {
+            for (ClusterNode peer : nodes()) {
+                if (node != peer) {
+                    Deadline.in(limit)
+                            .await(
+                                    node + " reports links " + links + " to " + peer,
+                                    () -> node.connectedLinks(peer.id()).equals(links),
+                                    () -> node.connectedLinks(peer.id()).toString());
+                }
+            }
+        }
+    }
+
     public boolean areOneRing(List<Integer> ids) {
         Optional<Membership> first = node(ids.getFirst()).log().lastMembership();
         return first.isPresent()

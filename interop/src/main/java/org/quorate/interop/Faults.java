@@ -74,6 +74,25 @@ public final class Faults {
         }
     }
 
+    /** A node's firewall answers what comes on this link with "port unreachable". */
+    public void refuseLink(int id, int link) {
+        node(id).filterInput(List.of("iifname \"eth" + link + "\" meta l4proto udp reject"));
+    }
+
+    /**
+     * Datagrams travel one by one, as on a wire. Else what a node hands to its kernel in one piece stays so up to the receiver, and is lost
+     * or arrives as a whole.
+     */
+    public void separateDatagrams() {
+        for (ClusterNode node : cluster.nodes()) {
+            for (int link = 0; link < node.namespace().links(); link++) {
+                node.namespace()
+                        .command("ip", "link", "set", "eth" + link, "gso_max_segs", "1")
+                        .output();
+            }
+        }
+    }
+
     /** Ends loss, partitions and silence. */
     public void heal() {
         for (ClusterNode node : cluster.nodes()) {

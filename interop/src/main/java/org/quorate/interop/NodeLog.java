@@ -68,6 +68,11 @@ public final class NodeLog {
         return isUp && !isActive;
     }
 
+    /** Wall clock of the last line with this text, which must be there; ms since the epoch. */
+    public long lastMillisOf(String text) {
+        return millis(linesWith(text).toList().getLast());
+    }
+
     /** Wall clock of a line, ms since the epoch. */
     public static long millis(String line) {
         String stamp = Year.now(ZoneId.systemDefault()) + " " + line.substring(0, STAMP_LENGTH);

@@ -84,6 +84,16 @@ public record RingSettings(
         return new RingSettings(transport, ipv6, links, totem, all, debug, recorded, quorum, votes, deviceTimeoutMs);
     }
 
+    /** A failing link is noticed as soon as this says, whatever the token timeout; for the links that there are so far. In ms. */
+    public RingSettings withHeartbeats(int interval, int timeout) {
+        RingSettings all = this;
+        for (int link = 0; link < links; link++) {
+            all = all.withInterface(link, "knet_ping_interval", Integer.toString(interval))
+                    .withInterface(link, "knet_ping_timeout", Integer.toString(timeout));
+        }
+        return all;
+    }
+
     public RingSettings withQuorum(String key, String value) {
         Map<String, String> keys = new TreeMap<>(quorum);
         keys.put(key, value);

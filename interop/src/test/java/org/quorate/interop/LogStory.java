@@ -35,11 +35,15 @@ final class LogStory implements AutoCloseable {
     private static final int PATIENT_TOKEN_MS = 10_000;
     private static final int SHORT_TOKEN_MS = 1500;
 
-    private static final RingSettings RING = heartbeats(RingSettings.quick()
+    private static final RingSettings RING = RingSettings.quick()
+            // what is compared are the words for the same events
+            .with("fast_recovery", "no")
+            .with("fast_failover", "no")
             .withLinks(2)
             .withCrypto("nss", "aes256", "sha256")
             .with("token", Integer.toString(PATIENT_TOKEN_MS))
-            .with("knet_pmtud_interval", "2"));
+            .with("knet_pmtud_interval", "2")
+            .withHeartbeats(200, 1000);
 
     private final Cluster cluster;
     private final Map<Chapter, Map<Integer, List<LogLine>>> told = new EnumMap<>(Chapter.class);
@@ -47,15 +51,6 @@ final class LogStory implements AutoCloseable {
 
     LogStory(Kind kind) {
         cluster = Cluster.of("log-lines-" + kind, RING, kind, kind, kind);
-    }
-
-    /** A failing link is noticed soon, whatever the token timeout. */
-    private static RingSettings heartbeats(RingSettings settings) {
-        RingSettings all = settings;
-        for (int link = 0; link < settings.links(); link++) {
-            all = all.withInterface(link, "knet_ping_interval", "200").withInterface(link, "knet_ping_timeout", "1000");
-        }
-        return all;
     }
 
     /** Lines of a node in a chapter. */

@@ -24,16 +24,16 @@ class TwoLinksTest extends InteropTest {
         try (Cluster cluster = Cluster.of("two-links", settings, REAL, QUORATE, QUORATE)) {
             cluster.form();
             Membership before = cluster.awaitRingOfAll(NOTICE);
-            awaitConnected(cluster, List.of(0, 1));
+            cluster.awaitLinks(NOTICE, List.of(0, 1));
             List<CpgClient> clients = cluster.joinGroup("links", 1, 2, 3);
 
             assertTrafficUses(cluster, clients, 1, 0);
             Deadline.in(HEARTBEATS_SETTLE).elapse();
             cluster.faults().silenceLink(1);
-            awaitConnected(cluster, List.of(0));
+            cluster.awaitLinks(NOTICE, List.of(0));
             assertTrafficUses(cluster, clients, 0, 1);
             cluster.faults().heal();
-            awaitConnected(cluster, List.of(0, 1));
+            cluster.awaitLinks(NOTICE, List.of(0, 1));
             assertTrafficUses(cluster, clients, 1, 0);
             cluster.faults().unplug(2, 0);
             Deadline.in(NOTICE)
@@ -45,7 +45,7 @@ class TwoLinksTest extends InteropTest {
                             "node 2 misses its link 0",
                             () -> cluster.node(2).connectedLinks(1).equals(List.of(1)));
             cluster.faults().plug(2, 0);
-            awaitConnected(cluster, List.of(0, 1));
+            cluster.awaitLinks(NOTICE, List.of(0, 1));
 
             for (ClusterNode node : cluster.nodes()) {
                 assertThat(Histories.after(node, before))
@@ -64,7 +64,7 @@ class TwoLinksTest extends InteropTest {
         try (Cluster cluster = Cluster.of("link-mtu", settings, REAL, QUORATE, REAL)) {
             cluster.form();
             Membership before = cluster.awaitRingOfAll(NOTICE);
-            awaitConnected(cluster, List.of(0, 1));
+            cluster.awaitLinks(NOTICE, List.of(0, 1));
             List<CpgClient> clients = cluster.joinGroup("mtu", 1, 2, 3);
             clients.forEach(client -> client.send(600, List.of(100, 1400, 30_000), 60));
             long full = cluster.node(2).pathMtu(1, 0);
@@ -74,20 +74,6 @@ class TwoLinksTest extends InteropTest {
             assertThat(Histories.after(cluster.node(1), before)).isEmpty();
             note("path MTU " + full + ", then " + cluster.node(2).pathMtu(1, 0) + " (node 1 says "
                     + cluster.node(1).pathMtu(2, 0) + ")");
-        }
-    }
-
-    private static void awaitConnected(Cluster cluster, List<Integer> links) {
-        for (ClusterNode node : cluster.nodes()) {
-            for (ClusterNode peer : cluster.nodes()) {
-                if (node != peer) {
-                    Deadline.in(NOTICE)
-                            .await(
-                                    node + " reports links " + links + " to " + peer,
-                                    () -> node.connectedLinks(peer.id()).equals(links),
-                                    () -> node.connectedLinks(peer.id()).toString());
-                }
-            }
         }
     }
 

@@ -1,0 +1,113 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.interop.Kind.QUORATE;
+import static org.quorate.interop.Kind.REAL;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * What docs/failures.md promises, with a real kernel and beside corosync. The token timeout is longer than any wait here, so whatever happens
+ * in time has happened without it.
+ */
+class FailoverTest extends InteropTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final RingSettings RING = RingSettings.quick()
+            .withLinks(2)
+            .with("token", "60000")
+            .with("token_retransmit", "1000")
+            .with("hold", "200")
+            .withHeartbeats(400, 2000);
+
+    static Stream<List<Kind>> rings() {
+        return Stream.of(List.of(REAL, QUORATE, QUORATE), List.of(REAL, QUORATE, REAL));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rings")
+    void corosyncFollowsWhenANodeOfEitherKindIsGone(List<Kind> kinds) {
+        try (Cluster cluster = Cluster.of("failover", RING, kinds.toArray(Kind[]::new))) {
+            cluster.form();
+            cluster.awaitLinks(LIMIT, List.of(0, 1));
+            List<CpgClient> survivors = cluster.joinGroup("failover", 1, 2);
+            survivors.forEach(client -> client.send(200, List.of(20, 3000), 200));
+
+            cluster.node(3).kill();
+
+            cluster.awaitRing(LIMIT, 1, 2);
+            assertThat(cluster.node(2).log().linesWith("A processor failed"))
+                    .singleElement()
+                    .asString()
+                    .endsWith("node 3 is gone: its machine refuses packets on every link.");
+            Streams.awaitDelivered(survivors, 400, LIMIT);
+            Streams.assertEqual(survivors);
+        }
+    }
+
+    @Test
+    void aStoppedProcessAndOneBadLinkChangeNothing() {
+        try (Cluster cluster = Cluster.of("no-failover", RING, QUORATE, QUORATE, QUORATE)) {
+            cluster.form();
+            Membership before = cluster.awaitRingOfAll(LIMIT);
+            List<CpgClient> clients = cluster.joinGroup("steady", 1, 2, 3);
+
+            cluster.faults().silenceLink(0);
+            talk(clients);
+            cluster.faults().heal();
+            cluster.awaitLinks(LIMIT, List.of(0, 1));
+
+            cluster.node(2).pause();
+            Deadline.in(LIMIT)
+                    .await(
+                            "its links to be down",
+                            () -> cluster.node(1).connectedLinks(2).isEmpty());
+            cluster.node(2).resume();
+            talk(clients);
+            cluster.awaitLinks(LIMIT, List.of(0, 1));
+
+            cluster.faults().refuseLink(2, 0);
+            talk(clients);
+
+            cluster.nodes()
+                    .forEach(node -> assertThat(Histories.after(node, before)).isEmpty());
+        }
+    }
+
+    @Test
+    void aSilentMachineIsGivenUpIfTheFileSaysSo() {
+        try (Cluster cluster = Cluster.of("silence", RING.with("silence_timeout", "3000"), QUORATE, QUORATE, QUORATE)) {
+            cluster.form();
+
+            cluster.faults().partition(List.of(List.of(1, 2), List.of(3)));
+
+            cluster.awaitRing(LIMIT, 1, 2);
+            cluster.awaitRing(LIMIT, 3);
+            assertThat(cluster.node(3).isQuorate()).isFalse();
+            assertThat(cluster.node(3).log().linesWith("has not answered on any link for 3000 ms"))
+                    .hasSize(2);
+        }
+    }
+
+    @Test
+    void lostTokensAndPacketsAreMadeUpFor() {
+        try (Cluster cluster = Cluster.of("lossy", RING, QUORATE, QUORATE, QUORATE)) {
+            cluster.faults().separateDatagrams();
+            cluster.form();
+            List<CpgClient> clients = cluster.joinGroup("lossy", 1, 2, 3);
+            cluster.faults().losePercent(5);
+            talk(clients);
+        }
+    }
+
+    private static void talk(List<CpgClient> clients) {
+        clients.forEach(CpgClient::reset);
+        clients.forEach(client -> client.send(150, List.of(20, 3000, 60_000), 150));
+        Streams.awaitDelivered(clients, 450, LIMIT);
+        Streams.assertEqual(clients);
+    }
+}
