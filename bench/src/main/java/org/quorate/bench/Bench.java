@@ -30,6 +30,8 @@ public final class Bench {
                     System.err.printf("round %d of %d, %s, %s%n", round, options.rounds(), crypto, contender.heading());
                     if (options.files()) {
                         new FilesRun(options, contender, crypto, results).measure();
+                    } else if (options.failures()) {
+                        new FailureRun(options, contender, crypto, results).measure();
                     } else {
                         new RingRun(options, contender, crypto, results).measure();
                     }

@@ -15,6 +15,7 @@ import java.util.List;
  * @param crash         whether to kill a node and wait for the new membership
  * @param controlSocket whether Quorate is driven by its control socket instead of libcpg
  * @param files         whether the cluster file system is measured instead of the ring
+ * @param failures      whether the ring is measured under failures instead of for its speed
  */
 record Options(
         int rounds,
@@ -25,11 +26,12 @@ record Options(
         List<Contender> kinds,
         boolean crash,
         boolean controlSocket,
-        boolean files) {
+        boolean files,
+        boolean failures) {
 
     static final String USAGE = """
             usage: bench/run [--rounds N] [--seconds S] [--pings N] [--sizes A,B,…] [--crypto none,aes256] \
-            [--kinds real,quorate] [--no-crash] [--quick] [--control] [--files]
+            [--kinds real,quorate] [--no-crash] [--quick] [--control] [--files] [--failures]
               --rounds N    rings of each kind and crypto setting, default 3; medians over them are printed
               --seconds S   length of one throughput measurement, default 3
               --pings N     round trips measured in each ring, default 2000
@@ -41,6 +43,7 @@ record Options(
               --quick       one round of one second each
               --control     drive Quorate by its control socket's cpg stream instead of the program on libcpg
               --files       the cluster file system beside each kind, instead of the ring
+              --failures    cut links, loss, stopped, killed and vanished nodes, instead of the speed of a sound ring
             """;
 
     /** A crypto setting by its cipher. */
@@ -68,6 +71,7 @@ record Options(
         boolean crash = true;
         boolean controlSocket = false;
         boolean files = false;
+        boolean failures = false;
         for (int i = 0; i < args.length; i++) {
             switch (args[i]) {
                 case "--rounds" -> rounds = Integer.parseInt(value(args, ++i));
@@ -82,6 +86,7 @@ record Options(
                 case "--no-crash" -> crash = false;
                 case "--control" -> controlSocket = true;
                 case "--files" -> files = true;
+                case "--failures" -> failures = true;
                 case "--quick" -> {
                     rounds = 1;
                     floodMillis = 1000;
@@ -94,7 +99,7 @@ record Options(
         if (kinds.isEmpty() || kinds.size() > 2) {
             throw new IllegalArgumentException("--kinds takes one or two kinds");
         }
-        return new Options(rounds, floodMillis, pings, sizes, cryptos, kinds, crash, controlSocket, files);
+        return new Options(rounds, floodMillis, pings, sizes, cryptos, kinds, crash, controlSocket, files, failures);
     }
 
     private static String value(String[] args, int at) {

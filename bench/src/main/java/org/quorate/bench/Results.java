@@ -19,19 +19,29 @@ final class Results {
     }
 
     void add(Options.Crypto crypto, String what, Contender contender, double value) {
-        values.computeIfAbsent(crypto, c -> new LinkedHashMap<>())
+        row(crypto, what, contender).add(value);
+    }
+
+    private List<Double> row(Options.Crypto crypto, String what, Contender contender) {
+        return values.computeIfAbsent(crypto, c -> new LinkedHashMap<>())
                 .computeIfAbsent(what, w -> new EnumMap<>(Contender.class))
-                .computeIfAbsent(contender, k -> new ArrayList<>())
-                .add(value);
+                .computeIfAbsent(contender, k -> new ArrayList<>());
+    }
+
+    /** For a row that shows the highest of all values, not their median. */
+    void addWorst(Options.Crypto crypto, String what, Contender contender, double value) {
+        List<Double> row = row(crypto, "worst " + what, contender);
+        double worst = row.isEmpty() ? value : Math.max(value, row.removeFirst());
+        row.add(worst);
     }
 
     void print(PrintStream out) {
         values.forEach((crypto, rows) -> {
-            out.printf("%ncrypto %s/%s%n  %-30s", crypto.cipher, crypto.hash, "median");
+            out.printf("%ncrypto %s/%s%n  %-36s", crypto.cipher, crypto.hash, "median");
             contenders.forEach(contender -> out.printf(" %12s", contender.heading()));
             out.println(contenders.size() == 2 ? "      ratio" : "");
             rows.forEach((what, measured) -> {
-                out.printf("  %-30s", what);
+                out.printf("  %-36s", what);
                 List<Double> medians = contenders.stream()
                         .map(contender -> median(measured.getOrDefault(contender, List.of())))
                         .toList();

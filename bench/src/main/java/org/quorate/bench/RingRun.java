@@ -134,7 +134,7 @@ final class RingRun {
         put("crash to new ring, ms", (double) (without.formedMillis() - killed));
     }
 
-    private static String name(int size) {
+    static String name(int size) {
         return size % (1 << 20) == 0
                 ? size / (1 << 20) + " MiB"
                 : size % 1024 == 0 ? size / 1024 + " KiB" : size + " B";
