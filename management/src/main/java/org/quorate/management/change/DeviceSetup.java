@@ -93,11 +93,11 @@ public final class DeviceSetup {
     }
 
     private void byInvitation() throws IOException {
-        if (!EtcPve.isQuorate()) {
+        if (RingEngine.lacksQuorum()) {
             operator.advise("If the missing nodes are switched off, run 'pvecm expected "
                     + RingEngine.members().size() + "' first.");
-            EtcPve.requireQuorum();
         }
+        EtcPve.requireQuorum();
         QnetdInvitation invitation = invitation();
         boolean isSecond = given.isOn("second");
         try (ConfChange change = ConfChange.begin(operator)) {

@@ -38,7 +38,7 @@ public final class Removal {
             throw new Refusal(
                     "the cluster has a QDevice, which counts on the number of nodes; first run 'pvecm qdevice remove'");
         }
-        if (!EtcPve.isQuorate() && RingEngine.isRunning()) {
+        if (RingEngine.lacksQuorum()) {
             operator.advise("If the missing nodes are switched off, run 'pvecm expected "
                     + Math.max(
                             1, RingEngine.ask(cluster -> cluster.votes().local().totalVotes()))

@@ -43,6 +43,11 @@ public final class RingEngine {
         }
     }
 
+    /** Whether it runs without quorum. The mount says so too, but up to a second later: the kernel keeps modes for that long. */
+    public static boolean lacksQuorum() throws Refusal {
+        return isRunning() && !ask(cluster -> cluster.quorum().quorate());
+    }
+
     /** The ids of the nodes in its ring. */
     public static List<Integer> members() throws Refusal {
         return ask(cluster -> cluster.quorum().nodes());
