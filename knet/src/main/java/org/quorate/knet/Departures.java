@@ -42,6 +42,9 @@ final class Departures {
 
     void configure(FailureDetection next) {
         detection = next;
+        for (Host host : hosts.all()) {
+            host.absence.isSuspected &= next.fastFailover();
+        }
     }
 
     /** Whether it matters how long a host with a single link has not answered. */
@@ -72,8 +75,11 @@ final class Departures {
         absence.silentNanos += Math.min(Protocol.TICK_NANOS, timers.nowNanos() - absence.askedNanos);
         if (absence.silentNanos >= detection.silenceMs() * NANOS_PER_MS) {
             tell(host, "has not answered on any link for " + detection.silenceMs() + " ms (totem.silence_timeout)");
-        } else if (absence.silentNanos >= Protocol.TICK_NANOS) {
-            inquiries.ask(host);
+        } else if (absence.silentNanos >= Protocol.TICK_NANOS && host.reachable) {
+            // others may have gone with it, or this node is cut off: their time is to run from now, too
+            for (Host other : hosts.all()) {
+                inquiries.ask(other);
+            }
         }
     }
 

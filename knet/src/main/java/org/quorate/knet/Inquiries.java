@@ -99,7 +99,9 @@ final class Inquiries {
     void onPingSent(Link link) {
         Inquiry inquiry = link.inquiry;
         inquiry.askedNanos = timers.nowNanos();
-        link.host.absence.onAsked(inquiry.askedNanos);
+        if (link.connected || !link.host.reachable) {
+            link.host.absence.onAsked(inquiry.askedNanos);
+        }
         if (isOn && !inquiry.isOpen && (link.connected || hurries(link))) {
             inquiry.isOpen = true;
             inquiry.openedNanos = inquiry.askedNanos;

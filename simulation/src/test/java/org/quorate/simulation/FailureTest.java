@@ -169,6 +169,19 @@ class FailureTest {
     }
 
     @Test
+    void whoIsCutOffLosesItsQuorumSoonAfterTheOthersGoOn() {
+        repeat(ClusterPlan.ofNodes(5).totem("silence_timeout: 1200"), ring -> {
+            ring.cluster.partition(List.of(List.of(1, 2, 3), List.of(4, 5)));
+            long majority = ring.await(
+                    () -> ring.cluster.node(1).node().quorumStatus().members().size() == 3);
+            long later =
+                    ring.await(() -> !ring.cluster.node(4).node().quorumStatus().quorate());
+            assertThat(majority).isLessThanOrEqualTo(2100);
+            assertThat(later).isLessThanOrEqualTo(700);
+        });
+    }
+
+    @Test
     void whoStoodStillBlamesNobody() {
         Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: 500"), 1);
         ring.cluster.runFor(3001);

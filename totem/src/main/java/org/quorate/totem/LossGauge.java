@@ -48,9 +48,14 @@ final class LossGauge {
 
     private void forget() {
         if (datagrams > MOST_DATAGRAMS || losses > MOST_LOSSES) {
-            datagrams /= 2;
-            losses /= 2;
+            age();
         }
+    }
+
+    /** Also every 1.5 s, so that a quiet ring forgets, too. */
+    void age() {
+        datagrams /= 2;
+        losses /= 2;
     }
 
     boolean isLossy() {

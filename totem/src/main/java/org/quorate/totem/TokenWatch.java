@@ -21,6 +21,9 @@ final class TokenWatch {
     /** A token that is later than this is not only waiting for a processor. */
     private static final long PROBE_AFTER_NANOS = 15 * NANOS_PER_MS;
 
+    /** Enough to outlast the bypassing of a link. A request goes to all members, and each may have one. */
+    private static final int MOST_REQUESTS = 10;
+
     private final RingState ring;
     private final Timers timers;
     private final TotemTransport below;
@@ -53,10 +56,12 @@ final class TokenWatch {
         if (repair == null) {
             return;
         }
-        if (losses.isLossy()) {
+        // an idle ring measures no losses, and nobody misses its token before the time of holding is over
+        boolean isIdle = ring.tokenHeld && ring.state == TotemState.OPERATIONAL;
+        if (isIdle || losses.isLossy()) {
             outbox.repeatStoredToken(repair);
         }
-        if (!ring.tokenHeld || ring.state != TotemState.OPERATIONAL) {
+        if (!isIdle) {
             expect();
         }
     }
@@ -111,7 +116,7 @@ final class TokenWatch {
         pauseNanos = Math.min(2 * pauseNanos, Math.max(LONGEST_PAUSE_NANOS, patienceNanos()));
         overdue.start(pauseNanos);
         outbox.repeatStoredToken(repair);
-        if (isAskedFor && ring.state == TotemState.OPERATIONAL) {
+        if (isAskedFor && repeats <= MOST_REQUESTS && ring.state == TotemState.OPERATIONAL) {
             outbox.sendHoldCancel();
         }
         if (timers.nowNanos() - expectedSinceNanos >= PROBE_AFTER_NANOS) {

@@ -710,6 +710,9 @@ public final class Totem implements OrderedSender {
                 outbox.sendStoredToken();
                 ringTimers.startTokenRetransmit();
             }
+            if (ring.state == TotemState.OPERATIONAL) {
+                watch.expect();
+            }
         }
 
         @Override
@@ -774,6 +777,7 @@ public final class Totem implements OrderedSender {
                                 : "number of multicast sendmsg failures is above threshold");
             }
             pool.trim();
+            losses.age();
             ringTimers.startStatistics();
         }
     }
