@@ -36,6 +36,10 @@ final class PackedMessage {
         blankFrom(0);
     }
 
+    private int firstPieceLength() {
+        return pieces.getFirst().packet().length(pieces.getFirst().part());
+    }
+
     private void blankFrom(int begin) {
         int at = 0;
         for (Piece piece : pieces) {
@@ -69,10 +73,14 @@ final class PackedMessage {
             at += nameLength;
         }
         if (start.length - at < ServiceHeader.BYTES || !(services || sync)) {
-            blankFrom(at);
+            blankFrom(Math.min(at, firstPieceLength()));
         } else {
             int kept = services ? kept(ServiceHeader.id(order, start, at), length - at) : Integer.MAX_VALUE;
             boolean whole = pieces.size() == 1 || ServiceHeader.claimedSize(order, start, at) == length - at;
+            if (!whole) {
+                // fragment numbers repeat: the end of another message may stand for the rest of these headers
+                blankFrom(firstPieceLength());
+            }
             if (kept < length - at) {
                 blankFrom(at + kept);
             } else if (!whole) {
