@@ -148,6 +148,7 @@ public final class Knet {
         mtuDiscovery.setManualMtu(next.mtu());
         configureCompression(old, next);
         selection.setMode(next.linkMode());
+        mtuDiscovery.setRepeating(next.detection().fastRecovery());
         inquiries.setOn(next.detection().fastRecovery());
         departures.configure(next.detection());
     }

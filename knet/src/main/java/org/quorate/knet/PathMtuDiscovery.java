@@ -21,6 +21,9 @@ final class PathMtuDiscovery {
     private static final long FIRST_RETRY_NANOS = NANOS_PER_SECOND / 5;
     private static final int MOST_DOUBLINGS = 16;
 
+    /** Of one probe within its time. With one, 10 % loss looks like a path that carries nothing, about twice an hour. */
+    private static final int SENDINGS = 6;
+
     private final Timers timers;
     private final Log log;
     private final HostTable hosts;
@@ -31,6 +34,7 @@ final class PathMtuDiscovery {
 
     private long intervalNanos = 60 * NANOS_PER_SECOND;
     private int manualMtu;
+    private int sendings = 1;
     private boolean rerunRequested;
     private int dataMtu;
 
@@ -50,6 +54,8 @@ final class PathMtuDiscovery {
         int probe;
 
         long probeSentNanos;
+
+        int repeatsLeft;
         /** How long its answer may take. */
         long allowedNanos;
         /** What the kernel said when it refused a probe, else 0. */
@@ -104,6 +110,11 @@ final class PathMtuDiscovery {
     void setInterval(int seconds) {
         intervalNanos = seconds * NANOS_PER_SECOND;
         debug("handle: PMTUd interval set to: %d seconds", seconds);
+    }
+
+    /** Whether a probe is sent again while its answer is waited for. */
+    void setRepeating(boolean repeating) {
+        sendings = repeating ? SENDINGS : 1;
     }
 
     /** 0 discovers, anything else is the packet size to use. */
@@ -285,16 +296,26 @@ final class PathMtuDiscovery {
 
     private void sendProbe(Search search) {
         Link link = search.link;
-        int clearLength = crypto.sizes().maxUserData(search.probe - link.overhead()) + Protocol.FULL_HEADER;
         search.probeSentNanos = timers.nowNanos();
         search.allowedNanos = link.adjustedTimeoutNanos * (crypto.sending() == null ? 1 : link.cryptoTimeoutMultiplier);
-        replyTimer.start(search.allowedNanos);
-        control.probe(link, clearLength, search.probe);
+        search.repeatsLeft = sendings - 1;
+        transmitProbe(search);
+    }
+
+    private void transmitProbe(Search search) {
+        int clearLength = crypto.sizes().maxUserData(search.probe - search.link.overhead()) + Protocol.FULL_HEADER;
+        replyTimer.start(search.allowedNanos / sendings);
+        control.probe(search.link, clearLength, search.probe);
     }
 
     private void onReplyTimeout() {
         Search search = current;
         if (search == null) {
+            return;
+        }
+        if (search.repeatsLeft > 0) {
+            search.repeatsLeft--;
+            transmitProbe(search);
             return;
         }
         Link link = search.link;
