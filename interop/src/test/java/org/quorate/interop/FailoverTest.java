@@ -32,7 +32,12 @@ class FailoverTest extends InteropTest {
     @MethodSource("rings")
     void corosyncFollowsWhenANodeOfEitherKindIsGone(List<Kind> kinds) {
         try (Cluster cluster = Cluster.of("failover", RING, kinds.toArray(Kind[]::new))) {
-            cluster.form();
+            // one after the other: corosync waits a token timeout if a third node comes while it commits to a second
+            cluster.node(1).start();
+            cluster.node(2).start();
+            cluster.awaitRing(LIMIT, 1, 2);
+            cluster.node(3).start();
+            cluster.awaitRingOfAll(LIMIT);
             cluster.awaitLinks(LIMIT, List.of(0, 1));
             List<CpgClient> survivors = cluster.joinGroup("failover", 1, 2);
             survivors.forEach(client -> client.send(200, List.of(20, 3000), 200));
