@@ -71,6 +71,7 @@ public final class FormerState {
             unmark(ASIDE);
         }
         for (Path file : FILES) {
+            DurableFile.discardUnfinished(file);
             if (Files.exists(aside(file), LinkOption.NOFOLLOW_LINKS)) {
                 // after a power cut the file system has started without it, and made a new one
                 FileTrees.delete(file);

@@ -25,6 +25,7 @@ import org.quorate.management.keys.NodeFiles;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.Peer;
+import org.quorate.posix.file.DurableFile;
 
 /**
  * A join in progress, on the joiner's disk. Until the node is a member it ends by being taken back, from then on by being finished: by the command
@@ -195,7 +196,7 @@ public final class JoinJournal {
 
     /** With what a kill in the middle of writing has left, for a login is in it. */
     private static void end() throws IOException {
-        Files.deleteIfExists(Path.of(FILE + ".new"));
+        DurableFile.discardUnfinished(FILE);
         Files.deleteIfExists(FILE);
     }
 

@@ -3,6 +3,7 @@ package org.quorate.posix.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,7 +15,8 @@ import java.util.Set;
 
 /** Writes files whose content must survive a crash: when a method returns, the new content is on the disk. */
 public final class DurableFile {
-    private static final String TEMPORARY_SUFFIX = ".new";
+    /** Not ".new", which is what operators call their drafts. */
+    private static final String TEMPORARY_SUFFIX = ".unfinished-";
 
     private DurableFile() {}
 
@@ -26,7 +28,9 @@ public final class DurableFile {
      */
     public static void replace(Path file, byte[] content, String mode) throws IOException {
         Path directory = directoryOf(file);
-        Path temporary = directory.resolve(file.getFileName() + TEMPORARY_SUFFIX);
+        // pvecm and the cluster file system may write corosync.conf at the same time.
+        Path temporary = directory.resolve(
+                file.getFileName() + TEMPORARY_SUFFIX + ProcessHandle.current().pid());
         Set<PosixFilePermission> permissions =
                 Files.isRegularFile(file) ? Files.getPosixFilePermissions(file) : PosixFilePermissions.fromString(mode);
         Files.deleteIfExists(temporary);
@@ -46,6 +50,20 @@ public final class DurableFile {
             }
         }
         syncDirectory(directory);
+    }
+
+    /** Removes what a process has left that was killed in {@link #replace}. Nobody may be replacing the file now. */
+    public static void discardUnfinished(Path file) throws IOException {
+        String prefix = file.getFileName() + TEMPORARY_SUFFIX;
+        if (!Files.isDirectory(directoryOf(file))) {
+            return;
+        }
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(
+                directoryOf(file), path -> path.getFileName().toString().startsWith(prefix))) {
+            for (Path path : left) {
+                Files.deleteIfExists(path);
+            }
+        }
     }
 
     private static FileChannel create(Path file, FileAttribute<?> mode) throws IOException {

@@ -44,6 +44,20 @@ class FilesTest {
     }
 
     @Test
+    void whatAKilledWriterLeftIsDiscardedAndAnOperatorsDraftIsNot() throws Exception {
+        Path file = directory.resolve("corosync.conf");
+        Path draft = Files.writeString(directory.resolve("corosync.conf.new"), "draft");
+        Path left = Files.writeString(directory.resolve("corosync.conf.unfinished-0"), "half");
+        DurableFile.replace(file, bytes("one"), PRIVATE);
+        assertThat(left).as("its writer may be at work still").hasContent("half");
+        DurableFile.discardUnfinished(file);
+        try (var files = Files.list(directory)) {
+            assertThat(files).containsExactlyInAnyOrder(file, draft);
+        }
+        assertThat(draft).hasContent("draft");
+    }
+
+    @Test
     void aFailedReplacementLeavesTheOldFile() throws Exception {
         Path file = directory.resolve("a-directory");
         Files.createDirectories(file.resolve("not-empty"));
