@@ -56,15 +56,12 @@ abstract class LocalClusterTest extends InteropTest {
         Process process = new ProcessBuilder("unshare", "-n", "-m", "sleep", "900").start();
         keeper = Optional.of(process);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        Deadline.seconds(10)
-                .await(
-                        "name spaces",
-                        () -> in("ip", "link", "set", "lo", "up").succeeded()
-                                && !netOf("self").equals(netOf(Long.toString(process.pid()))));
-    }
-
-    private static String netOf(String process) {
-        return Command.of("readlink", "/proc/" + process + "/ns/net").output();
+        // Before that, nsenter would enter the name spaces of this machine, or one whose mounts are still shared with
+        // it.
+        Deadline.seconds(LIMIT_SECONDS)
+                .await("name spaces", () -> process.info().command().orElse("").endsWith("/sleep"));
+        Command.Outcome loopback = in("ip", "link", "set", "lo", "up");
+        assertThat(loopback.succeeded()).as("%s", loopback).isTrue();
     }
 
     /** Each word by itself, as the shell reads them. */

@@ -41,6 +41,13 @@ class UpTest extends LocalClusterTest {
     }
 
     @Test
+    void aLoopbackInterfaceThatIsDownIsNamed() {
+        assertThat(in("ip", "address", "flush", "dev", "lo").succeeded()).isTrue();
+        assertThat(in("ip", "link", "set", "lo", "down").succeeded()).isTrue();
+        assertThat(quorate("up", "--no-follow").stderr()).contains("127.0.0.1 is no address of this machine");
+    }
+
+    @Test
     void filesAreSharedWithQuorumByRoot() {
         filesAreSharedWithQuorum();
     }

@@ -45,10 +45,23 @@ final class LinkPorts {
                 try (DatagramSocket _ = new DatagramSocket(new InetSocketAddress(address, first + link))) {
                     // it is free
                 } catch (BindException used) {
+                    requireLocal(address);
                     return node.address(link) + ':' + (first + link);
                 }
             }
         }
         return null;
+    }
+
+    /** Java has one exception for a port that is taken and for an address that the machine lacks. */
+    private static void requireLocal(InetAddress address) throws IOException {
+        try (DatagramSocket _ = new DatagramSocket(new InetSocketAddress(address, 0))) {
+            // it was the port
+        } catch (BindException none) {
+            throw new IOException(
+                    address.getHostAddress()
+                            + " is no address of this machine; 'ip link set lo up' starts the loopback interface",
+                    none);
+        }
     }
 }
