@@ -45,16 +45,25 @@ public final class LocalFiles {
         return directory.resolve("pid");
     }
 
+    /** Has its number all the time; the process writes its own file when it is ready, and removes it before its end. */
+    private Path startedFile() {
+        return directory.resolveSibling("pmxcfs.started");
+    }
+
     /** Why it cannot be mounted on this machine by this user, or an empty string. */
     public static String obstacle() {
         return Mount.obstacle();
     }
 
-    /** The process, if it runs. */
+    /** The process, if it runs, also while it comes up or ends. */
     public Optional<ProcessHandle> process() {
+        return processIn(pidFile()).or(() -> processIn(startedFile()));
+    }
+
+    private Optional<ProcessHandle> processIn(Path file) {
         try {
             long pid = Long.parseLong(
-                    Files.readString(pidFile(), StandardCharsets.US_ASCII).strip());
+                    Files.readString(file, StandardCharsets.US_ASCII).strip());
             return ProcessHandle.of(pid).filter(process -> process.isAlive() && LocalNode.names(pid, pidFile()));
         } catch (IOException | NumberFormatException none) {
             return Optional.empty();
@@ -98,12 +107,19 @@ public final class LocalFiles {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().put(LocalNode.PROCESS_NAME, "quorate-files");
-        return builder.start();
+        Process process = builder.start();
+        try {
+            Path _ = Files.writeString(startedFile(), process.pid() + "\n", StandardCharsets.US_ASCII);
+        } catch (IOException full) {
+            process.destroy();
+            throw full;
+        }
+        return process;
     }
 
     /** Whether it has come up. */
     public boolean isReady() {
-        return process().isPresent();
+        return processIn(pidFile()).isPresent();
     }
 
     /** Connects to it. */
