@@ -107,11 +107,13 @@ class BesideRealClusterTest extends LocalClusterTest {
                         .stdout())
                 .containsPattern("Node ID: +1\n");
 
+        // it has said the same at its start, if it was quicker than corosync
+        int logged = read(log).length();
         end(corosync);
         Deadline.seconds(LIMIT_SECONDS)
                 .await(
                         "the file system to look for corosync",
-                        () -> read(log).contains("waiting for the cluster engine"),
+                        () -> read(log).indexOf("waiting for the cluster engine", logged) >= 0,
                         () -> read(log));
         assertThat(in("corosync-quorumtool", "-s").stdout()).isEmpty();
         assertThat(tree().exit()).isEqualTo(2);

@@ -74,9 +74,10 @@ class OneProcessTest extends InteropTest {
         Files.writeString(second.database(), "no data base");
         cluster.node(2).start();
         await("node 2 to refuse it", files, () -> second.log().contains("memdb_open failed"));
+        int refusal = second.log().indexOf("memdb_open failed");
+        String goesOn = "the ring goes on without the cluster file system; restart the daemon to have it again";
+        await("node 2 to go on without it", files, () -> second.log().indexOf(goesOn, refusal) >= 0);
         await("node 2 to be quorate", files, () -> cluster.node(2).isQuorate());
-        assertThat(second.log().substring(second.log().indexOf("memdb_open failed")))
-                .contains("the ring goes on without the cluster file system; restart the daemon to have it again");
 
         cluster.node(2).shutDown();
         Files.write(second.database(), good);

@@ -42,6 +42,8 @@ class ThreeMachinesTest extends MachineStory {
     @Test
     @Order(2)
     void aMachineAloneAnswersAsRecorded() throws IOException {
+        // its service has the machine's lock while it makes the first keys, and a command says so if it has to wait
+        one.await("test -e /etc/pve/local/pve-ssl.pem");
         assertThat(RecordedCommand.of("cli-standalone.txt"))
                 .hasSize(32)
                 .allSatisfy(command -> command.replay(room, ""));
@@ -63,6 +65,8 @@ class ThreeMachinesTest extends MachineStory {
         List<RecordedCommand> join = RecordedCommand.of("live-join.txt");
         join.stream().takeWhile(command -> command.exit() != 0).forEach(command -> command.replay(room, ""));
         two.output(add(two) + " --classic");
+        // the service copies the joiner's key under the machine's lock, which no recorded command has waited for
+        one.await("grep -q root@pvhp2 /root/.ssh/authorized_keys2");
         // from the joiner's first look to where the recorded run stops a node
         join.stream()
                 .dropWhile(command -> command.machine() != 2)
@@ -204,6 +208,8 @@ class ThreeMachinesTest extends MachineStory {
         two.pullThePlug();
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *1$'");
+        // the file system hears of it after the engine
+        one.await("grep -q '\"quorate\": 0' /etc/pve/.members");
         assertThat(refused(one, "touch /etc/pve/alone")).contains("Permission denied");
         assertThat(refused(one, "pvecm delnode pvhp3")).contains("run 'pvecm expected 1'");
         assertThat(refused(one, "pvecm expected 1")).contains("could split the cluster");
@@ -214,6 +220,8 @@ class ThreeMachinesTest extends MachineStory {
         two.powerOn();
         two.awaitBoot();
         one.await("corosync-quorumtool -s | grep -q '^Expected votes: *3$'");
+        // an engine whose file system is not in the group yet would reload its old file, and stay with it
+        two.await("test -e /etc/pve/corosync.conf.new");
         one.output("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf");
         three.powerOn();
         three.awaitBoot();
@@ -235,6 +243,8 @@ class ThreeMachinesTest extends MachineStory {
         assertGoesOnWithout(two, one);
         one.powerOn();
         one.awaitBoot();
+        // the file system looks for its engine once a second
+        one.await("grep -q '\"quorate\": 1' /etc/pve/.members");
         assertGoesOnWithout(one, two);
     }
 

@@ -94,6 +94,11 @@ class UpTest extends LocalClusterTest {
         succeed("kill", "2", "--no-wait");
         Command.Outcome kill = quorate("kill", "3");
         assertThat(kill.stdout()).startsWith("node3 killed\n").endsWith("node1 is NOT QUORATE: activity blocked\n");
+        // until then a write could succeed, and change what is read below
+        await(
+                "the file system to hear of it",
+                () -> as("cat", cluster.resolve("node1/pve/.members").toString()),
+                outcome -> outcome.stdout().contains("\"quorate\": 0"));
         await(
                 "nothing to be written without quorum",
                 () -> write(1, "without"),
