@@ -161,7 +161,8 @@ public final class PmxcfsNode implements AutoCloseable {
 
     /** Whether a file can be made through the mount now, and deleted. */
     public boolean isWritable() {
-        Path probe = path("probe");
+        // of its own: a node that is behind may still have the probe that another has deleted
+        Path probe = path("probe-" + name());
         try {
             Files.deleteIfExists(probe);
             Files.createFile(probe);

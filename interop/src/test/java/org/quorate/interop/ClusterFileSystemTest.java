@@ -141,7 +141,11 @@ class ClusterFileSystemTest extends InteropTest {
                 return false;
             }
         });
-        assertThat(files.get(1).path("acknowledged")).hasContent("by node 3");
+        // node 1 may have written before it heard of the end, and then has not waited for node 2
+        await(
+                "node 2 to have what node 3 wrote",
+                files,
+                () -> holds(files.get(1).path("acknowledged"), "by node 3"));
         files.getLast().start(CONF);
         await(
                 "node 3 to have both",

@@ -249,13 +249,23 @@ final class FilesSoak implements AutoCloseable {
             try (Stream<Path> all = Files.list(top)) {
                 for (Path each : all.toList()) {
                     String path = directory + "/" + each.getFileName();
-                    contents.put(path, Files.isDirectory(each) ? "(directory)" : Files.readString(each));
+                    contents.put(path, content(node, each));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
         return contents;
+    }
+
+    /** A node that is catching up may lose a file between listing and reading; its tree is then like no other. */
+    private static String content(PmxcfsNode node, Path file) {
+        try {
+            return Files.isDirectory(file) ? "(directory)" : Files.readString(file);
+        } catch (IOException gone) {
+            // of no special class if it goes between open and read
+            return "(listed by " + node + ", and not read: " + gone + ")";
+        }
     }
 
     /** Ends all; the data bases have to be equal too, entry by entry with versions, writers and times. */
