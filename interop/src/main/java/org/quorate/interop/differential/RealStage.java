@@ -77,12 +77,14 @@ final class RealStage implements Stage {
     public void apply(Action action) {
         switch (action) {
             case Action.Partition(List<List<Integer>> groups) -> {
-                setPaths((from, to, link) -> true, faults -> faults.withCut(true));
+                planPaths((from, to, link) -> true, faults -> faults.withCut(true));
                 for (List<Integer> group : groups) {
-                    setPaths(
+                    planPaths(
                             (from, to, link) -> group.contains(from) && group.contains(to),
                             faults -> faults.withCut(false));
                 }
+                // all in one: paths within a group are never cut
+                applyPaths();
             }
             case Action.Heal heal -> setPaths((from, to, link) -> true, faults -> faults.withCut(false));
             case Action.OnPaths change -> setPaths(change.paths().selection()::includes, change::change);
@@ -145,6 +147,11 @@ final class RealStage implements Stage {
     }
 
     private void setPaths(PathSelection selection, PathChange change) {
+        planPaths(selection, change);
+        applyPaths();
+    }
+
+    private void planPaths(PathSelection selection, PathChange change) {
         int links = cluster.settings().links();
         for (ClusterNode from : cluster.nodes()) {
             for (ClusterNode to : cluster.nodes()) {
@@ -156,6 +163,9 @@ final class RealStage implements Stage {
                 }
             }
         }
+    }
+
+    private void applyPaths() {
         Map<Faults.Route, Double> losses = new HashMap<>();
         paths.forEach((path, faults) -> losses.put(path, loss(faults)));
         cluster.faults().lose(losses);
