@@ -48,6 +48,12 @@ public final class NodeLog {
         return lines().stream().filter(line -> line.contains(text));
     }
 
+    /** Waits for a line with this text: a thread of its own writes the log, so clients may see an event before it is there. */
+    public void awaitLine(String text) {
+        Deadline.seconds(20)
+                .await("a line with: " + text, () -> linesWith(text).findAny().isPresent(), this::toString);
+    }
+
     /**
      * Whether the node says that a link to the host is up, and after that, as its last word, that the host has no active links. So it is with
      * kronosnet 1.25 when the links of two hosts come up within some milliseconds: it then sends that host nothing.

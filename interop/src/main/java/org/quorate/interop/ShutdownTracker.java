@@ -33,6 +33,16 @@ final class ShutdownTracker implements AutoCloseable {
         }
     }
 
+    /** Its lines when it has told of so many questions, which it does after its answer, and so perhaps after the node has decided. */
+    List<String> linesAfter(int questions) {
+        Deadline.seconds(20)
+                .await(
+                        "the tracker tells of " + questions + " questions",
+                        () -> lines().stream().filter(line -> line.startsWith("asked")).count() >= questions,
+                        () -> lines().toString());
+        return lines();
+    }
+
     void awaitLine(String start) {
         Deadline.seconds(20)
                 .await(

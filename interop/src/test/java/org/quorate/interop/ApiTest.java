@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 /** The Java API cannot tell a real corosync from a node of ours, nor from one in its own process. */
 class ApiTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
+
+    /** A real node whose first probe is answered late looks again after half a minute. */
+    private static final Duration DISCOVERY = Duration.ofMinutes(1);
+
     private static final int MESSAGES = 400;
 
     @Test
@@ -124,7 +128,7 @@ class ApiTest extends InteropTest {
         try (Cluster cluster = Cluster.of("api-" + kind, RingSettings.quick(), kind, REAL)) {
             cluster.form();
             Deadline.in(CHANGE).await("quorum", () -> cluster.node(1).isQuorate());
-            Deadline.in(CHANGE).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
+            Deadline.in(DISCOVERY).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
             Command.Outcome outcome = cluster.node(1).run(javaCommand("org.quorate.interop.api.ApiStories"));
             assertThat(outcome.exit()).as("%s at %s", outcome, kind).isZero();
             return outcome.stdout().lines().toList();

@@ -35,7 +35,11 @@ class CrowdTest extends InteropTest {
             awaitClean(node, before);
             assertThat(node.residentMebibytes() - memory).as("growth of memory").isLessThan(GROWTH_MIB);
             assertThat(node.run("corosync-cpgtool", "-e").stdout()).doesNotContain("crowd");
-            assertThat(node.statistic("stats.ipcs.global.active")).isZero();
+            Deadline.in(CLEANED)
+                    .await(
+                            "no client to be left, not the tool either",
+                            () -> node.statistic("stats.ipcs.global.active") == 0,
+                            () -> node.statistic("stats.ipcs.global.active") + " are active");
             note("10000 clients one after the other, 1000 together, 200 killed: " + before.size()
                     + " descriptors before and after, " + Math.round(node.residentMebibytes() - memory)
                     + " MiB more resident");

@@ -83,6 +83,7 @@ class LibcpgFloodTest extends InteropTest {
                             "the stopped client to be cut off",
                             () -> sender.members().size() == 1,
                             () -> cluster.node(2).log().toString());
+            cluster.node(2).log().awaitLine("Disconnecting client of cpg");
             assertThat(cluster.node(2).log().linesWith("Disconnecting client of cpg"))
                     .singleElement()
                     .asString()

@@ -66,12 +66,16 @@ final class LogStory implements AutoCloseable {
         chapter(Chapter.SECOND_JOINS, () -> {
             cluster.node(2).start();
             cluster.awaitRing(CHANGE, 1, 2);
+            awaitDiscovery(1, 2);
+            awaitDiscovery(2, 1);
             awaitLine("pmtud: Global data MTU changed to: 1397", 1, 2);
         });
         chapter(Chapter.THIRD_JOINS, () -> {
             cluster.node(3).start();
             cluster.awaitRingOfAll(CHANGE);
-            awaitLine("for host: 3 link: 1 from 469 to 1397", 1, 2);
+            awaitDiscovery(3, 1, 2);
+            awaitDiscovery(1, 3);
+            awaitDiscovery(2, 3);
             awaitLine("pmtud: Global data MTU changed to: 1397", 1, 2, 3);
         });
         chapter(Chapter.LINK_DOWN, () -> {
@@ -89,10 +93,12 @@ final class LogStory implements AutoCloseable {
         });
         chapter(Chapter.MTU_SHRINKS, () -> {
             cluster.faults().setMtu(0, 1000);
+            awaitOnEveryPath("link: 0 from 1397 to 885");
             awaitLine("pmtud: Global data MTU changed to: 885", 1, 2, 3);
         });
         chapter(Chapter.MTU_GROWS, () -> {
             cluster.faults().setMtu(0, 1500);
+            awaitOnEveryPath("link: 0 from 885 to 1397");
             awaitLine("pmtud: Global data MTU changed to: 1397", 1, 2, 3);
         });
         chapter(Chapter.LEAVES, () -> {
@@ -113,6 +119,8 @@ final class LogStory implements AutoCloseable {
             cluster.node(3).start();
             cluster.awaitRingOfAll(CHANGE);
             awaitLine("rx: host: 3 link: 1 is up", 1, 2);
+            awaitDiscovery(1, 3);
+            awaitDiscovery(2, 3);
             awaitLine("pmtud: Global data MTU changed to: 1397", 1, 2, 3);
         });
         chapter(Chapter.REFUSED_RELOAD, () -> {
@@ -176,6 +184,18 @@ final class LogStory implements AutoCloseable {
                             () -> linesSince(node).stream().anyMatch(line -> line.contains(text)),
                             () -> String.join("\n", linesSince(node)));
         }
+    }
+
+    /** Each link is probed in its own time, and the common MTU may be told before the last one is. */
+    private void awaitDiscovery(int host, int... ids) {
+        awaitLine("for host: " + host + " link: 0 from 469 to 1397", ids);
+        awaitLine("for host: " + host + " link: 1 from 469 to 1397", ids);
+    }
+
+    private void awaitOnEveryPath(String change) {
+        awaitLine("for host: 1 " + change, 2, 3);
+        awaitLine("for host: 2 " + change, 1, 3);
+        awaitLine("for host: 3 " + change, 1, 2);
     }
 
     /** Not by a line: the original loses lines of a reload (spec 50 §8.1). */

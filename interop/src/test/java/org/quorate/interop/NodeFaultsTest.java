@@ -76,7 +76,8 @@ class NodeFaultsTest extends InteropTest {
             victim.pause();
             cluster.awaitRing(CHANGE, 1, 2);
             victim.resume();
-            Membership back = cluster.awaitRingOfAll(CHANGE);
+            // its links to both others come up in the same moment, as after a partition
+            Membership back = cluster.healAndAwaitRingOfAll(CHANGE);
 
             // Longer than token and consensus timeout together, and than the others need to go on without it.
             victim.pause();
@@ -84,7 +85,7 @@ class NodeFaultsTest extends InteropTest {
             Deadline.in(Duration.ofMillis(3 * TOKEN_MILLIS)).elapse();
             assertThat(cluster.node(1).isQuorate()).isTrue();
             victim.resume();
-            assertThat(cluster.awaitRingOfAll(CHANGE).seq()).isGreaterThan(back.seq());
+            assertThat(cluster.healAndAwaitRingOfAll(CHANGE).seq()).isGreaterThan(back.seq());
             Deadline.seconds(10).await("quorum at " + victim, victim::isQuorate);
             Histories.assertAlike(cluster);
             cluster.nodes().forEach(Histories::assertSequenceGrows);

@@ -48,21 +48,21 @@ class NotifydTest extends InteropTest {
                     ClientProcess.start(new ProcessBuilder(node.beside(List.of("corosync-notifyd", "-f", "-o", "-n")))
                             .redirectErrorStream(true)
                             .redirectOutput(output.toFile()))) {
-                settle(output);
+                settle(output, "is now quorate");
                 cluster.node(3).kill();
                 cluster.awaitRing(CHANGE, 1, 2);
-                settle(output);
+                settle(output, "link 0 to node 3 is now disconnected");
                 cluster.node(2).kill();
                 cluster.awaitRing(CHANGE, 1);
                 Deadline.in(CHANGE).await("the loss of quorum", () -> !node.isQuorate());
-                settle(output);
+                settle(output, "link 0 to node 2 is now disconnected");
                 cluster.node(2).start();
                 cluster.awaitRing(CHANGE, 1, 2);
                 Deadline.in(CHANGE).await("quorum", node::isQuorate);
-                settle(output);
+                settle(output, "link 0 to node 2 is now operational");
                 cluster.node(3).start();
                 cluster.awaitRingOfAll(CHANGE);
-                settle(output);
+                settle(output, "link 0 to node 3 is now operational");
             }
             // the debug lines are the library's; the test asks a real node by corosync-quorumtool, which is told of too
             return lines(output).stream()
@@ -72,13 +72,18 @@ class NotifydTest extends InteropTest {
         }
     }
 
-    /** Waits until nothing has come for two seconds. */
-    private static void settle(Path output) {
+    /** Waits until nothing has come for two seconds, and for a line that must come, however late it looks at the links. */
+    private static void settle(Path output, String end) {
         int before = -1;
         while (before != lines(output).size()) {
             before = lines(output).size();
             Deadline.seconds(2).elapse();
         }
+        Deadline.in(CHANGE)
+                .await(
+                        "it says: " + end,
+                        () -> lines(output).stream().anyMatch(line -> line.endsWith(end)),
+                        () -> String.join("\n", lines(output)));
     }
 
     private static List<String> lines(Path file) {

@@ -16,6 +16,7 @@ class ReloadTest extends InteropTest {
 
     private static final RingSettings RING = RingSettings.quick().with("token", Integer.toString(TOKEN_MS));
     private static final String DONE = "Reloading corosync.conf...\nDone\n";
+    private static final String PHASE = "Crypto reconfiguration phase ";
     private static final byte[] KEY_A = Cluster.authkey(1);
     private static final byte[] KEY_B = Cluster.authkey(2);
     /** What each client sends meanwhile; the rate is in messages a second. */
@@ -122,23 +123,31 @@ class ReloadTest extends InteropTest {
 
     /** Each change goes over to the new key first, and forgets the old one when all have done so (spec 30 §6.3). */
     private static List<Integer> cryptoPhases(ClusterNode node) {
-        String line = "Crypto reconfiguration phase ";
         return node.log()
-                .linesWith(line)
+                .linesWith(PHASE)
                 .map(text -> Integer.valueOf(
-                        text.substring(text.indexOf(line) + line.length()).strip()))
+                        text.substring(text.indexOf(PHASE) + PHASE.length()).strip()))
                 .toList();
     }
 
     /** Reloads while messages flow; nothing is lost, and a node that starts with the new key finds the ring. */
     private static void rekey(
             Cluster cluster, List<CpgClient> clients, int asked, RingSettings settings, byte[] key, Load load) {
+        long phases = cluster.node(asked).log().linesWith(PHASE).count() + 2;
         clients.forEach(CpgClient::reset);
         clients.forEach(client -> client.send(load.messages, load.sizes, load.rate));
         cluster.rewriteAll(settings, key);
         reload(cluster.node(asked));
         Streams.awaitDelivered(clients, load.messages * clients.size(), Duration.ofSeconds(60));
         Streams.assertEqual(clients);
+        // the tool does not wait for the change of keys, and the messages may be through before it
+        for (ClusterNode node : cluster.nodes()) {
+            Deadline.in(CHANGE)
+                    .await(
+                            node + " has only the new key",
+                            () -> node.log().linesWith(PHASE).count() >= phases,
+                            () -> cryptoPhases(node).toString());
+        }
     }
 
     /** Of the packets that node 2 receives while messages flow, the part that is not encrypted. */

@@ -55,16 +55,16 @@ class ShutdownTest extends InteropTest {
                 told.add("busy: " + shutDown());
                 try (ShutdownTracker yes = new ShutdownTracker(node, "yes")) {
                     told.add("yes and no: " + shutDown());
-                    told.add("yes was asked: " + yes.lines());
+                    told.add("yes was asked: " + yes.linesAfter(1));
                 }
-                told.add("no was asked: " + no.lines());
+                told.add("no was asked: " + no.linesAfter(2));
             }
             setTimeout("500");
             try (ShutdownTracker silent = new ShutdownTracker(node, "nothing");
                     ShutdownTracker yes = new ShutdownTracker(node, "yes")) {
                 told.add("silent: " + shutDown());
-                told.add("silent was asked: " + silent.lines());
-                told.add("yes was asked: " + yes.lines());
+                told.add("silent was asked: " + silent.linesAfter(1));
+                told.add("yes was asked: " + yes.linesAfter(1));
             }
             told.add("runs: " + node.isRunning());
         }

@@ -24,6 +24,10 @@ import org.junit.jupiter.api.Test;
  */
 class ToolsTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
+
+    /** A real node whose first probe is answered late looks again after half a minute. */
+    private static final Duration DISCOVERY = Duration.ofMinutes(1);
+
     private static final RingSettings RING = RingSettings.quick();
 
     /** Everything the tools said, by command line. */
@@ -32,7 +36,7 @@ class ToolsTest extends InteropTest {
         try (Cluster cluster = Cluster.of(name + "-" + kind, RING, kind, REAL)) {
             cluster.form();
             Deadline.in(CHANGE).await("quorum", () -> cluster.node(1).isQuorate());
-            Deadline.in(CHANGE).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
+            Deadline.in(DISCOVERY).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
             script.run(new Recorder(cluster, transcript));
         }
         return transcript;
@@ -56,8 +60,8 @@ class ToolsTest extends InteropTest {
         }
 
         /** What the votes have come to, when the change has gone round the ring. */
-        void votes() {
-            settle(this);
+        void votes(List<CpgClient> clients) {
+            settle(clients);
             tool("corosync-quorumtool", "-s");
             tool("corosync-cmapctl", "quorum.");
             tool("corosync-cmapctl", "runtime.votequorum.");
@@ -94,6 +98,7 @@ class ToolsTest extends InteropTest {
     @Test
     void quorumtool() {
         compare("tools-quorum", recorder -> {
+            List<CpgClient> clients = recorder.cluster.joinGroupByLibcpg("settle", 1, 2);
             for (String options : List.of(
                     "",
                     "-s",
@@ -137,7 +142,7 @@ class ToolsTest extends InteropTest {
                     "-s extra",
                     "-n x -v 1")) {
                 recorder.tool(words("corosync-quorumtool " + options));
-                settle(recorder);
+                settle(clients);
             }
         });
     }
@@ -146,6 +151,7 @@ class ToolsTest extends InteropTest {
     @Test
     void expectedVotes() {
         compare("tools-expected-votes", recorder -> {
+            List<CpgClient> clients = recorder.cluster.joinGroupByLibcpg("settle", 1, 2);
             for (String change : List.of(
                     "-s quorum.expected_votes u32 5",
                     "-s quorum.expected_votes u32 1",
@@ -153,14 +159,14 @@ class ToolsTest extends InteropTest {
                     "-d quorum.expected_votes",
                     "-s quorum.expected_votes str 4")) {
                 recorder.tool(words("corosync-cmapctl " + change));
-                recorder.votes();
+                recorder.votes(clients);
             }
             Path config = recorder.cluster.node(1).config();
             String plain = read(config);
             for (String keys : List.of("expected_votes: 3", "expected_votes: 9", "expected_votes: 2", "")) {
                 write(config, plain.replace("quorum {", "quorum {\n" + keys));
                 recorder.tool("corosync-cfgtool", "-R");
-                recorder.votes();
+                recorder.votes(clients);
             }
         });
     }
@@ -173,10 +179,14 @@ class ToolsTest extends InteropTest {
         }
     }
 
-    /** A change of votes goes round the ring before the next question. */
-    private static void settle(Recorder recorder) {
-        Deadline.in(Duration.ofMillis(150)).elapse();
-        assertThat(recorder.cluster.node(1).isRunning()).isTrue();
+    /**
+     * A change of votes goes round the ring before the next question. Messages that come back to their senders show it: the first is behind the
+     * change, with the second node 2 has the change, the third is behind what node 2 says to it, and with the last node 1 has that.
+     */
+    private static void settle(List<CpgClient> clients) {
+        clients.getFirst().ping(1, 10);
+        clients.getLast().ping(2, 10);
+        clients.getFirst().ping(1, 10);
     }
 
     private static String[] words(String line) {
@@ -221,6 +231,11 @@ class ToolsTest extends InteropTest {
             Deadline.in(CHANGE)
                     .await("node 2 is killed", () -> !recorder.cluster.node(2).isRunning());
             recorder.cluster.awaitRing(CHANGE, 1);
+            // ours may have the new ring before the link is down
+            Deadline.in(CHANGE)
+                    .await(
+                            "the link is down",
+                            () -> recorder.cluster.node(1).connectedLinks(2).isEmpty());
             recorder.tool("corosync-cfgtool", "-n");
             recorder.tool("corosync-quorumtool", "-s");
             recorder.tool("corosync-cfgtool", "-H");

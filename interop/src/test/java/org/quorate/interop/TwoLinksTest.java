@@ -78,6 +78,7 @@ class TwoLinksTest extends InteropTest {
     }
 
     private static void assertTrafficUses(Cluster cluster, List<CpgClient> clients, int used, int idle) {
+        cluster.realNodes().forEach(node -> awaitChoice(cluster, node, used));
         clients.forEach(CpgClient::reset);
         long usedBefore = packets(cluster, used);
         long idleBefore = packets(cluster, idle);
@@ -90,6 +91,23 @@ class TwoLinksTest extends InteropTest {
                 .as("packets on link %d beside %d on link %d", idle, usedNow, used)
                 .isZero();
         assertThat(usedNow).isPositive();
+    }
+
+    /** corosync reports a link's new state before it chooses the best link anew. */
+    private static void awaitChoice(Cluster cluster, ClusterNode node, int link) {
+        for (ClusterNode peer : cluster.nodes()) {
+            if (peer != node) {
+                String choice = "host: " + peer.id() + " (passive) best link: ";
+                Deadline.in(NOTICE)
+                        .await(
+                                node + " chooses link " + link + " to " + peer,
+                                () -> node.log()
+                                        .linesWith(choice)
+                                        .reduce("", (_, later) -> later)
+                                        .contains(choice + link),
+                                () -> node.log().toString());
+            }
+        }
     }
 
     private static long packets(Cluster cluster, int link) {

@@ -38,6 +38,7 @@ class ZeroCopyTest extends InteropTest {
                     a request cut short: INVALID_PARAM
                     """);
             assertThat(victim).hasContent("of somebody else");
+            node.log().awaitLine("Refusing zero copy to the client of cpg");
             assertThat(node.log().linesWith("Refusing zero copy to the client of cpg"))
                     .singleElement()
                     .asString()

@@ -172,6 +172,8 @@ public final class ApiStories {
                         one.members().contains(one.self()) && two.members().contains(two.self()));
                 say("members", cluster.members("stories"));
                 one.send("from one".getBytes(UTF_8));
+                // what two connections send has no order before it is delivered
+                first.awaitMessages(1);
                 two.send(new byte[0]);
                 first.awaitMessages(2);
                 second.awaitMessages(2);
