@@ -103,10 +103,16 @@ public final class QuorateNode extends ClusterNode {
     }
 
     private <T> T ask(Question<T> question) {
-        try (ClusterAccess access = connect()) {
-            return question.ask(access);
-        } catch (ClusterAccessException e) {
-            throw new AssertionError(this + " does not answer", e);
+        Deadline limit = Deadline.in(ANSWER_LIMIT);
+        while (true) {
+            try (ClusterAccess access = connect()) {
+                return question.ask(access);
+            } catch (ClusterAccessException e) {
+                // the daemon says so after half a second, which a node on a busy machine may take
+                if (e.status() != StatusCode.TIMEOUT || limit.passed()) {
+                    throw new AssertionError(this + " does not answer", e);
+                }
+            }
         }
     }
 

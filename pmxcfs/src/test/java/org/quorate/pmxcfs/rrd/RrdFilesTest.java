@@ -219,7 +219,9 @@ class RrdFilesTest {
             // older than what rrdcached holds back: then it goes into the file directly, as with the original
             files.sampled(
                     "pve-vm-9.0/100", "1:name:running:0:" + (now - 1) + ":1:2:3:4:5:6:7:8:9:10:11:12:13:14:15:16:17");
-            await("the older one to be refused", () -> !lines.isEmpty());
+            // rrdcached drops what it flushes while rrdtool has the file locked
+            files.sampled("pve-storage-9.0/n1/next", now + ":100:50");
+            await("the next sample's turn", () -> Files.exists(db.resolve("pve-storage-9.0/n1/next")));
             assertThat(lines)
                     .singleElement()
                     .asString()
