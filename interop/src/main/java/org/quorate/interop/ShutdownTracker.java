@@ -38,7 +38,10 @@ final class ShutdownTracker implements AutoCloseable {
         Deadline.seconds(20)
                 .await(
                         "the tracker tells of " + questions + " questions",
-                        () -> lines().stream().filter(line -> line.startsWith("asked")).count() >= questions,
+                        () -> lines().stream()
+                                        .filter(line -> line.startsWith("asked"))
+                                        .count()
+                                >= questions,
                         () -> lines().toString());
         return lines();
     }
