@@ -68,6 +68,8 @@
     <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
     <jfuse.version>0.7.3</jfuse.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jgroups.version>5.5.7.Final</jgroups.version>
+    <jmh.version>1.37</jmh.version>
 
     <excludedTestGroups/>
     <spotless.goal>check</spotless.goal>

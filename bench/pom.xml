@@ -13,6 +13,10 @@
   <description>Benchmarks against the real programs; nothing that ships.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-interop</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>${jgroups.version}</version></dependency>
+    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
+    <!-- Run by bench/run, not by the build: what it generates does not pass the checkers. -->
+    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version><scope>runtime</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -5,6 +5,8 @@
  *   send COUNT SIZES RATE    COUNT messages whose sizes cycle through the comma separated list, RATE a second (0: flat out)
  *   flood MILLISECONDS SIZE  flat out for that long
  *   ping COUNT SIZE          one message at a time, the next when the last came back
+ *   expect SIZE              from now on verify instead of hashing: one sender's messages of that size, one after the other
+ *   cost MILLISECONDS SIZE   send and take by turns for that long, and tell the processor time of each
  *   work MICROSECONDS        take so long for each message that is delivered
  *   report                   what was delivered so far
  *   reset                    forget what was delivered so far
@@ -27,6 +29,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -35,6 +38,13 @@
 #define MAX_SIZE (8 * 1024 * 1024)
 #define PATTERN_SPAN 4096
 #define MAX_SIZES 64
+#define PATTERN_SHIFT 7
+/* as in FloodCheck.java */
+#define WHOLE_BYTES 2048
+#define SAMPLE_BYTES 64
+#define SAMPLE_STRIDE 1024
+/* few enough for the daemon to queue all their events while nobody reads */
+#define COST_BURST 128
 
 static cpg_handle_t handle;
 static int cpg_socket;
@@ -59,11 +69,16 @@ static size_t ping_size;
 static uint64_t *ping_ns;
 static uint64_t ping_total;
 
-static uint64_t now_ns(void)
+static uint64_t clock_ns(clockid_t clock)
 {
 	struct timespec t;
-	clock_gettime(CLOCK_MONOTONIC, &t);
+	clock_gettime(clock, &t);
 	return (uint64_t)t.tv_sec * 1000000000ULL + t.tv_nsec;
+}
+
+static uint64_t now_ns(void)
+{
+	return clock_ns(CLOCK_MONOTONIC);
 }
 
 static uint64_t wall_ms(void)
@@ -81,9 +96,51 @@ static uint64_t fnv(uint64_t hash, const void *data, size_t length)
 	return hash;
 }
 
-/* flat out benchmarks must measure the ring, not this hash */
-static int hashing = 1;
 static useconds_t work;
+
+/* 0 while deliveries are hashed; flat out benchmarks must measure the ring, not that hash */
+static size_t expected_size;
+static uint64_t expected_seq;
+static int knows_seq;
+/* the first thing that was wrong with a delivery */
+static char damage[128];
+
+static uint8_t *pattern_of(uint64_t seq)
+{
+	return pattern + (seq * PATTERN_SHIFT) % PATTERN_SPAN;
+}
+
+static int has_pattern(const uint8_t *msg, size_t length, uint64_t seq)
+{
+	const uint8_t *want = pattern_of(seq);
+	size_t whole = length < WHOLE_BYTES ? length : WHOLE_BYTES;
+	if (memcmp(msg + sizeof seq, want + sizeof seq, whole - sizeof seq))
+		return 0;
+	for (size_t at = whole; at < length; at += SAMPLE_STRIDE) {
+		size_t from = at + SAMPLE_STRIDE < length ? at : length - SAMPLE_BYTES;
+		if (memcmp(msg + from, want + from, SAMPLE_BYTES))
+			return 0;
+	}
+	return 1;
+}
+
+static void verify(const uint8_t *msg, size_t length)
+{
+	uint64_t seq;
+	if (damage[0])
+		return;
+	if (length != expected_size) {
+		snprintf(damage, sizeof damage, "a message of %zu bytes, not %zu", length, expected_size);
+		return;
+	}
+	memcpy(&seq, msg, sizeof seq);
+	if (knows_seq && seq != expected_seq)
+		snprintf(damage, sizeof damage, "message %" PRIu64 " in place of %" PRIu64, seq, expected_seq);
+	else if (!has_pattern(msg, length, seq))
+		snprintf(damage, sizeof damage, "message %" PRIu64 " with other content than was sent", seq);
+	expected_seq = seq + 1;
+	knows_seq = 1;
+}
 
 static void print_members(FILE *out, const struct cpg_address *list, size_t n)
 {
@@ -105,11 +162,13 @@ static void on_deliver(cpg_handle_t h, const struct cpg_name *name, uint32_t nod
 	delivered_bytes += length;
 	if (node == local_node && pid == (uint32_t)getpid())
 		own_delivered++;
-	if (hashing)
+	if (expected_size)
+		verify(msg, length);
+	else
 		order_hash = fnv(fnv(order_hash, head, sizeof head), msg, length);
 	if (work)
 		usleep(work);
-	if (trace && hashing)
+	if (trace && !expected_size)
 		fprintf(trace, "m %u %u %zu %016" PRIx64 "\n", node, pid, length, fnv(FNV_START, msg, length));
 }
 
@@ -155,7 +214,7 @@ static void die(const char *what, cs_error_t error)
 /* 1 sent, 0 try again */
 static int multicast(size_t size)
 {
-	uint8_t *start = pattern + (send_seq * 7) % PATTERN_SPAN;
+	uint8_t *start = pattern_of(send_seq);
 	uint64_t keep = 0;
 	size_t stamp = size < sizeof keep ? size : sizeof keep;
 	memcpy(&keep, start, sizeof keep);
@@ -244,12 +303,56 @@ static void ping_step(uint64_t own_before)
 		usleep(100);
 }
 
+static void dispatch(void)
+{
+	cs_error_t error = cpg_dispatch(handle, CS_DISPATCH_ALL);
+	if (error != CS_OK && error != CS_ERR_TRY_AGAIN)
+		die("dispatch", error);
+}
+
+/* libqb's server writes a byte to the socket for each event; one that holds some back is not waited for long */
+static void await_queued(int events)
+{
+	uint64_t until = now_ns() + 20000000;
+	int queued = 0;
+	while (ioctl(cpg_socket, FIONREAD, &queued) == 0 && queued < events && now_ns() < until)
+		usleep(200);
+}
+
+/* By turns, so that sending reads no echo and taking never waits: the least that each can cost. */
+static void measure_cost(uint64_t milliseconds, size_t size)
+{
+	uint64_t until = now_ns() + milliseconds * 1000000, count = 0, sending_ns = 0, taking_ns = 0;
+	struct pollfd events = {.fd = cpg_socket, .events = POLLIN};
+	do {
+		uint64_t own_after = own_delivered, began = clock_ns(CLOCK_PROCESS_CPUTIME_ID);
+		int burst = 0;
+		while (burst < COST_BURST && multicast(size))
+			burst++;
+		sending_ns += clock_ns(CLOCK_PROCESS_CPUTIME_ID) - began;
+		if (burst == 0)
+			usleep(1000);
+		own_after += burst;
+		count += burst;
+		await_queued(burst);
+		began = clock_ns(CLOCK_PROCESS_CPUTIME_ID);
+		while (own_delivered < own_after) {
+			poll(&events, 1, 1000);
+			dispatch();
+		}
+		taking_ns += clock_ns(CLOCK_PROCESS_CPUTIME_ID) - began;
+	} while (now_ns() < until);
+	printf("{\"event\":\"cost\",\"count\":%" PRIu64 ",\"sending_ns\":%" PRIu64 ",\"taking_ns\":%" PRIu64 "}\n", count, sending_ns,
+		taking_ns);
+}
+
 static void report(void)
 {
 	if (trace)
 		fflush(trace);
 	printf("{\"event\":\"report\",\"count\":%" PRIu64 ",\"bytes\":%" PRIu64 ",\"hash\":\"%016" PRIx64 "\",\"first_ns\":%" PRIu64
-		",\"last_ns\":%" PRIu64 "}\n", delivered, delivered_bytes, order_hash, first_delivery_ns, last_delivery_ns);
+		",\"last_ns\":%" PRIu64 ",\"damage\":\"%s\"}\n", delivered, delivered_bytes, order_hash, first_delivery_ns, last_delivery_ns,
+		damage);
 }
 
 static void obey(char *line)
@@ -277,9 +380,11 @@ static void obey(char *line)
 		ping_started_ns = now_ns();
 		while (!multicast(ping_size))
 			usleep(100);
-	} else if (!strcmp(command, "hashing") && first) {
-		hashing = !strcmp(first, "on");
-		printf("{\"event\":\"hashing\",\"on\":%d}\n", hashing);
+	} else if (!strcmp(command, "expect") && first && strtoull(first, NULL, 10) >= sizeof expected_seq) {
+		expected_size = strtoull(first, NULL, 10);
+		printf("{\"event\":\"expect\"}\n");
+	} else if (!strcmp(command, "cost") && second) {
+		measure_cost(strtoull(first, NULL, 10), strtoull(second, NULL, 10));
 	} else if (!strcmp(command, "work") && first) {
 		work = strtoul(first, NULL, 10);
 		printf("{\"event\":\"work\"}\n");
@@ -370,9 +475,7 @@ int main(int argc, char **argv)
 			die("poll", errno);
 		if (n > 0 && fds[1].revents) {
 			uint64_t own_before = own_delivered;
-			error = cpg_dispatch(handle, CS_DISPATCH_ALL);
-			if (error != CS_OK && error != CS_ERR_TRY_AGAIN)
-				die("dispatch", error);
+			dispatch();
 			ping_step(own_before);
 		}
 		if (n > 0 && fds[0].revents)

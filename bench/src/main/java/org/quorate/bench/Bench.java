@@ -1,6 +1,9 @@
 package org.quorate.bench;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.quorate.bench.micro.MicroRun;
 import org.quorate.interop.Prerequisites;
 
 /** The command {@code bench/run}. */
@@ -10,14 +13,29 @@ public final class Bench {
     private Bench() {}
 
     public static void main(String[] args) {
+        if (List.of(args).contains("--help")) {
+            System.out.print(Options.USAGE);
+            return;
+        }
         Options options;
         try {
             options = Options.parse(args);
         } catch (IllegalArgumentException e) {
-            System.err.println("bench: " + e.getMessage() + "\n" + Options.USAGE);
+            System.err.println("bench: " + e.getMessage() + "\nbench/run --help lists the options");
             System.exit(USAGE_ERROR);
             return;
         }
+        switch (options.suite()) {
+            case RING -> compare(options, RingRun::measure, clients(options));
+            case FAILURES -> compare(options, FailureRun::measure, clients(options));
+            case CLIENT_LIMIT -> compare(options, ClientLimitRun::measure, clients(options));
+            case FILES -> compare(options, FilesRun::measure, fileSystems(options));
+            case MICRO -> MicroRun.measure(options.floodMillis(), System.out);
+        }
+        System.exit(0);
+    }
+
+    private static void compare(Options options, Consumer<Trial> run, String method) {
         Optional<String> missing = Prerequisites.missing();
         if (missing.isPresent()) {
             System.err.println("bench: " + missing.get());
@@ -28,37 +46,33 @@ public final class Bench {
             for (int round = 1; round <= options.rounds(); round++) {
                 for (Contender contender : options.kinds()) {
                     System.err.printf("round %d of %d, %s, %s%n", round, options.rounds(), crypto, contender.heading());
-                    if (options.files()) {
-                        new FilesRun(options, contender, crypto, results).measure();
-                    } else if (options.failures()) {
-                        new FailureRun(options, contender, crypto, results).measure();
-                    } else {
-                        new RingRun(options, contender, crypto, results).measure();
-                    }
+                    run.accept(new Trial(options, contender, crypto, results));
                 }
             }
         }
         System.out.printf(
-                "%d nodes in namespaces on one bridge, %d CPUs, %d round(s), %.1f s a measurement%n",
-                RingRun.NODES,
+                "%d nodes in namespaces on one bridge, %d CPUs, %d round(s), %.1f s a measurement%n%s%n",
+                options.nodes(),
                 Runtime.getRuntime().availableProcessors(),
                 options.rounds(),
-                options.floodMillis() / 1e3);
-        System.out.println(clients(options));
+                options.floodMillis() / 1e3,
+                method);
         results.print(System.out);
-        System.exit(0);
+    }
+
+    private static String fileSystems(Options options) {
+        return options.originalPmxcfs()
+                        .map(program -> program + " beside real corosync, quorate pmxcfs beside Quorate")
+                        .orElse("quorate pmxcfs on each node, beside real corosync or Quorate")
+                + "; through the mount of node 1";
     }
 
     private static String clients(Options options) {
-        if (options.files()) {
-            return "quorate pmxcfs on each node, beside real corosync or Quorate; through the mount of node 1";
-        }
-        if (options.controlSocket()) {
-            return "clients: corosync by libcpg; Quorate by the control socket's cpg stream";
-        }
-        return "clients: the same C program on libcpg"
-                + (options.kinds().contains(Contender.EMBEDDED)
-                        ? "; embedded: a Java program that is the node"
-                        : " for both");
+        String ofDaemons = options.controlSocket()
+                ? "clients of daemons: corosync by libcpg, Quorate by the control socket's cpg stream"
+                : "clients of daemons: the same C program on libcpg";
+        return options.kinds().stream().allMatch(kind -> kind.program().isDaemon())
+                ? ofDaemons
+                : ofDaemons + "; embedded and JGroups: a Java program that is the node, JGroups always without crypto";
     }
 }

@@ -1,7 +1,6 @@
 package org.quorate.bench;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -9,58 +8,65 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.interop.Cluster;
 import org.quorate.interop.CpgClient;
 import org.quorate.interop.Deadline;
-import org.quorate.interop.Kind;
 import org.quorate.interop.RingSettings;
 import org.quorate.interop.Streams;
 
-/** Rings of three nodes of one kind, at default timeouts, while links, packets, processes and machines fail. */
+/** Rings of three nodes, at default timeouts, while links, packets, processes and machines fail. */
 final class FailureRun {
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration YOUTH = Duration.ofSeconds(10);
     private static final List<Integer> BOTH_LINKS = List.of(0, 1);
-    private static final List<Integer> SIZES = List.of(64, 1400, 61440);
-    private static final int CUTS = 5;
     private static final int SILENCE_MS = 1200;
 
-    private final Options options;
-    private final Contender contender;
-    private final Options.Crypto crypto;
-    private final Results results;
+    private final Trial trial;
 
-    FailureRun(Options options, Contender contender, Options.Crypto crypto, Results results) {
-        this.options = options;
-        this.contender = contender;
-        this.crypto = crypto;
-        this.results = results;
+    private FailureRun(Trial trial) {
+        this.trial = trial;
     }
 
-    void measure() {
-        RingSettings settings = RingSettings.defaults().withCrypto("nss", crypto.cipher, crypto.hash);
-        try (Cluster cluster = formed(settings.withLinks(2))) {
-            List<CpgClient> clients = cluster.joinGroupByLibcpg("bench", 1, 2, 3);
-            measureCuts(cluster, clients, "young link");
-            measureStops(cluster, clients);
-            measureCuts(cluster, clients, "old link");
-            measureLeaving(cluster, "kill -9", () -> cluster.node(3).kill());
+    static void measure(Trial trial) {
+        new FailureRun(trial).measureRows();
+    }
+
+    private void measureRows() {
+        RingSettings settings = trial.settings();
+        if (trial.wants(Row.CUT)) {
+            measureCuts(settings.withLinks(2));
         }
-        try (Cluster cluster = formed(settings)) {
-            measureLosses(cluster, cluster.joinGroupByLibcpg("bench", 1, 2, 3));
-            measureLeaving(cluster, "cable pulled", () -> cluster.faults().unplug(3, 0));
+        if (trial.wants(Row.STOP, Row.KILL)) {
+            try (Cluster cluster = formed(settings.withLinks(2))) {
+                cluster.awaitLinks(LIMIT, BOTH_LINKS);
+                if (trial.wants(Row.STOP)) {
+                    measureStops(cluster);
+                }
+                if (trial.wants(Row.KILL)) {
+                    measureLeaving(cluster, "kill -9", () -> cluster.node(3).kill());
+                }
+            }
         }
-        if (contender.kind() == Kind.QUORATE) {
+        if (trial.wants(Row.LOSS, Row.CABLE)) {
+            try (Cluster cluster = formed(settings)) {
+                if (trial.wants(Row.LOSS)) {
+                    measureLosses(cluster);
+                }
+                if (trial.wants(Row.CABLE)) {
+                    measureLeaving(
+                            cluster, "cable pulled", () -> cluster.faults().unplug(3, 0));
+                }
+            }
+        }
+        if (trial.wants(Row.SILENCE) && !trial.contender().hasCorosync()) {
             try (Cluster cluster = formed(settings.with("silence_timeout", Integer.toString(SILENCE_MS)))) {
                 measureLeaving(
                         cluster,
-                        "so, silence " + SILENCE_MS,
+                        "cable, silence " + SILENCE_MS,
                         () -> cluster.faults().unplug(3, 0));
             }
         }
     }
 
     private Cluster formed(RingSettings settings) {
-        Cluster cluster = Cluster.of(
-                "bench",
-                settings,
-                Collections.nCopies(RingRun.NODES, contender.kind()).toArray(Kind[]::new));
+        Cluster cluster = trial.cluster(settings);
         try {
             cluster.faults().separateDatagrams();
             cluster.form();
@@ -71,24 +77,68 @@ final class FailureRun {
         }
     }
 
-    /** The link that carries the data is cut while node 1 sends one message after the other, and mended when messages flow again. */
-    private void measureCuts(Cluster cluster, List<CpgClient> clients, String when) {
-        int ringsBefore = rings(cluster);
-        // corosync needs seconds for each, and after the first its link is young again
-        int cuts = contender.kind() == Kind.REAL ? 1 : CUTS;
-        for (int cut = 0; cut < cuts; cut++) {
-            cluster.awaitLinks(LIMIT, BOTH_LINKS);
-            AtomicBoolean isCut = new AtomicBoolean();
-            CompletableFuture<Long> longest =
-                    CompletableFuture.supplyAsync(() -> longestRoundTrip(clients.getFirst(), isCut));
-            cluster.faults().silenceLink(0);
-            isCut.set(true);
-            results.addWorst(crypto, when + " cut: gap, ms", contender, longest.join() / 1e6);
-            cluster.faults().heal();
-            cluster.awaitRingOfAll(LIMIT);
+    private static List<CpgClient> join(Cluster cluster) {
+        return cluster.joinGroupByLibcpg("bench", 1, 2, 3);
+    }
+
+    /** Starts as many rings as the young cuts need; the last of them gets the old ones. */
+    private void measureCuts(RingSettings settings) {
+        // corosync needs seconds for each
+        int cuts = trial.options().cuts().orElse(trial.contender().hasCorosync() ? 2 : 10);
+        int youngLeft = Math.ceilDiv(cuts, 2);
+        int youngRings = 0;
+        while (youngLeft > 0) {
+            try (Cluster cluster = formed(settings)) {
+                long linksReady = cluster.node(1).log().lastMillisOf("Configured link number");
+                List<CpgClient> clients = join(cluster);
+                int ringsBefore = rings(cluster);
+                cluster.awaitLinks(LIMIT, BOTH_LINKS);
+                do {
+                    trial.putWorst("young link cut: age, s", age(linksReady).toMillis() / 1e3);
+                    cut(cluster, clients, "young link");
+                    youngLeft--;
+                } while (youngLeft > 0 && age(linksReady).compareTo(YOUTH) < 0);
+                youngRings += rings(cluster) - ringsBefore;
+                if (youngLeft == 0) {
+                    trial.putWorst("young link cut: new rings", youngRings);
+                    cutOld(cluster, clients, cuts / 2, YOUTH.minus(age(linksReady)));
+                }
+                // Across rings that not all were in, streams may differ.
+                if (rings(cluster) == ringsBefore) {
+                    Streams.awaitDelivered(clients, clients.getFirst().account().count(), LIMIT);
+                    Streams.assertEqual(clients);
+                }
+            }
         }
+    }
+
+    private static Duration age(long sinceMillis) {
+        return Duration.ofMillis(System.currentTimeMillis() - sinceMillis);
+    }
+
+    private void cutOld(Cluster cluster, List<CpgClient> clients, int cuts, Duration restOfYouth) {
+        if (cuts == 0) {
+            return;
+        }
+        Deadline.in(restOfYouth).elapse();
+        int ringsBefore = rings(cluster);
+        for (int i = 0; i < cuts; i++) {
+            cut(cluster, clients, "old link");
+        }
+        trial.putWorst("old link cut: new rings", rings(cluster) - ringsBefore);
+    }
+
+    /** The link that carries the data is cut while node 1 sends one message after the other, and mended when messages flow again. */
+    private void cut(Cluster cluster, List<CpgClient> clients, String when) {
+        AtomicBoolean isCut = new AtomicBoolean();
+        CompletableFuture<Long> longest =
+                CompletableFuture.supplyAsync(() -> longestRoundTrip(clients.getFirst(), isCut));
+        cluster.faults().silenceLink(0);
+        isCut.set(true);
+        trial.putWorst(when + " cut: gap, ms", longest.join() / 1e6);
+        cluster.faults().heal();
+        cluster.awaitRingOfAll(LIMIT);
         cluster.awaitLinks(LIMIT, BOTH_LINKS);
-        results.addWorst(crypto, when + " cut: new rings", contender, rings(cluster) - ringsBefore);
     }
 
     /** In ns, up to a series that was begun after the cut. */
@@ -97,60 +147,53 @@ final class FailureRun {
         boolean isLast = false;
         while (!isLast) {
             isLast = isCut.get();
-            longest = Math.max(longest, client.ping(200, 64).max());
+            longest = Math.max(longest, client.ping(200, Traffic.PING_BYTES).max());
         }
         return longest;
     }
 
-    private void measureStops(Cluster cluster, List<CpgClient> clients) {
+    private void measureStops(Cluster cluster) {
+        Traffic traffic = new Traffic(join(cluster));
         int ringsBefore = rings(cluster);
         for (int seconds = 1; seconds <= 3; seconds++) {
-            clients.forEach(CpgClient::reset);
-            clients.getFirst().flood(seconds * 1000L + 500, 1400);
+            traffic.startFlood(seconds * 1000L + 500, 1400);
             cluster.node(2).pause();
             Deadline.seconds(seconds).elapse();
             cluster.node(2).resume();
-            drain(clients);
+            traffic.drain();
         }
-        results.addWorst(crypto, "stop of 1, 2, 3 s: new rings", contender, rings(cluster) - ringsBefore);
+        trial.putWorst("stop of 1, 2, 3 s: new rings", rings(cluster) - ringsBefore);
     }
 
-    private void measureLosses(Cluster cluster, List<CpgClient> clients) {
-        // as in the other rows: compilation is not what is compared
-        rate(cluster, clients, SIZES.get(1), 0);
+    private void measureLosses(Cluster cluster) {
+        Options options = trial.options();
+        Traffic traffic = new Traffic(join(cluster));
+        traffic.warmUp(options);
         int ringsBefore = rings(cluster);
-        for (int size : SIZES) {
-            double lossless = rate(cluster, clients, size, 0);
-            results.add(crypto, RingRun.name(size) + " msg/s", contender, lossless);
-            for (int percent : new int[] {1, 5}) {
-                results.add(
-                        crypto,
-                        "  at " + percent + " % loss, % of it (" + RingRun.name(size) + ")",
-                        contender,
-                        100 * rate(cluster, clients, size, percent) / lossless);
+        long downsBefore = linkDowns(cluster);
+        for (int size : options.sizes()) {
+            double lossless = rate(cluster, traffic, size, 0, options.floodMillis());
+            trial.put(Traffic.name(size) + " msg/s", lossless);
+            for (int percent : options.lossPercents()) {
+                trial.put(
+                        "  at " + percent + " % loss, % of it (" + Traffic.name(size) + ")",
+                        100 * rate(cluster, traffic, size, percent, options.lossMillis()) / lossless);
             }
         }
-        results.addWorst(crypto, "loss: new rings", contender, rings(cluster) - ringsBefore);
+        trial.putWorst("loss: new rings", rings(cluster) - ringsBefore);
+        trial.putWorst("loss: links down", (double) (linkDowns(cluster) - downsBefore));
     }
 
-    /** Messages a second at node 2 while node 1 sends flat out. What is left then gets a clean network, and all is compared. */
-    private double rate(Cluster cluster, List<CpgClient> clients, int size, int percent) {
-        clients.forEach(CpgClient::reset);
+    /** Messages a second at node 2 while node 1 sends flat out. What is left then gets a clean network, and must arrive. */
+    private static double rate(Cluster cluster, Traffic traffic, int size, int percent, long millis) {
         cluster.faults().losePercent(percent);
-        long started = System.nanoTime();
-        clients.getFirst().flood(options.floodMillis(), size);
-        Deadline.in(Duration.ofMillis(options.floodMillis())).elapse();
-        long count = clients.get(1).account().count();
+        long started = traffic.startFlood(millis, size);
+        Deadline.in(Duration.ofMillis(millis)).elapse();
+        long count = traffic.delivered();
         double seconds = (System.nanoTime() - started) / 1e9;
         cluster.faults().heal();
-        drain(clients);
+        traffic.drain();
         return count / seconds;
-    }
-
-    private static void drain(List<CpgClient> clients) {
-        Deadline.in(LIMIT).await("the flood to end", clients.getFirst()::sentAll);
-        Streams.awaitDelivered(clients, clients.getFirst().sentCount(), LIMIT);
-        Streams.assertEqual(clients);
     }
 
     /** Of an idle ring, at any moment of its heartbeats, until the others say that they have quorum without node 3. */
@@ -164,10 +207,16 @@ final class FailureRun {
         for (int id = 1; id <= 2; id++) {
             quorate = Math.max(quorate, cluster.node(id).log().lastMillisOf("Members[2]: 1 2"));
         }
-        results.add(crypto, row + ": quorum, ms", contender, (double) (quorate - struck));
+        trial.put(row + ": quorum, ms", (double) (quorate - struck));
     }
 
     private static int rings(Cluster cluster) {
         return cluster.node(1).log().memberships().size();
+    }
+
+    private static long linkDowns(Cluster cluster) {
+        return cluster.nodes().stream()
+                .flatMap(node -> node.log().linesWith("link: 0 is down"))
+                .count();
     }
 }

@@ -8,22 +8,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.quorate.interop.Cluster;
 import org.quorate.interop.Deadline;
-import org.quorate.interop.Kind;
 import org.quorate.interop.PmxcfsNode;
-import org.quorate.interop.RingSettings;
+import org.quorate.interop.RealCorosync;
 
 /**
  * The cluster file system of three nodes, through the mount of node 1: what a program on a node waits for, and how long a node takes that
  * comes with nothing into a tree of 100 MB.
  */
 final class FilesRun {
-    private static final int NODES = 3;
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String CONF = "totem {\n  cluster_name: bench\n  config_version: 1\n}\n";
 
@@ -34,31 +31,28 @@ final class FilesRun {
     private static final int PIECES = 1000;
     private static final int PIECE = 512;
 
-    private final Options options;
-    private final Contender contender;
-    private final Options.Crypto crypto;
-    private final Results results;
+    private final Trial trial;
 
-    FilesRun(Options options, Contender contender, Options.Crypto crypto, Results results) {
-        this.options = options;
-        this.contender = contender;
-        this.crypto = crypto;
-        this.results = results;
+    private FilesRun(Trial trial) {
+        this.trial = trial;
     }
 
-    void measure() {
-        RingSettings settings = RingSettings.defaults().withCrypto("nss", crypto.cipher, crypto.hash);
-        Kind[] kinds = Collections.nCopies(NODES, contender.kind()).toArray(Kind[]::new);
-        try (Cluster cluster = Cluster.of("bench", settings, kinds)) {
-            List<PmxcfsNode> files =
-                    cluster.nodes().stream().map(PmxcfsNode::new).toList();
+    static void measure(Trial trial) {
+        try (Cluster cluster = trial.cluster(trial.settings())) {
+            List<PmxcfsNode> files = cluster.nodes().stream()
+                    .map(node -> trial.options()
+                            .originalPmxcfs()
+                            .filter(program -> node instanceof RealCorosync)
+                            .map(program -> PmxcfsNode.original(node, program))
+                            .orElseGet(() -> new PmxcfsNode(node)))
+                    .toList();
             try {
                 cluster.form();
                 PmxcfsNode first = files.getFirst();
                 first.start(CONF);
                 files.get(1).start(CONF);
                 Deadline.in(LIMIT).await("node 1 to be writable", first::isWritable, first::log);
-                measure(first, files.getLast());
+                new FilesRun(trial).measureRows(first, files.getLast());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } finally {
@@ -67,38 +61,60 @@ final class FilesRun {
         }
     }
 
-    private void measure(PmxcfsNode node, PmxcfsNode newcomer) throws IOException {
+    private void measureRows(PmxcfsNode node, PmxcfsNode newcomer) throws IOException {
         Path directory = Files.createDirectory(node.path("bench"));
         byte[] small = new byte[SMALL];
         // the virtual machines compile
         repeat(count -> Files.write(directory.resolve("warm" + count % WRITERS), small));
 
-        putTimes("new file of 100 B", repeat(count -> Files.write(directory.resolve("new" + count), small)));
-        Path target = directory.resolve("replaced");
-        Path beside = directory.resolve("replaced.tmp");
-        putTimes("file replaced by rename", repeat(count -> {
-            Files.write(beside, small);
-            Files.move(beside, target, StandardCopyOption.ATOMIC_MOVE);
-        }));
+        if (trial.wants(Row.NEW)) {
+            putTimes("new file of 100 B", repeat(count -> Files.write(directory.resolve("new" + count), small)));
+        }
+        Path target = Files.write(directory.resolve("replaced"), small);
+        if (trial.wants(Row.REPLACED)) {
+            Path beside = directory.resolve("replaced.tmp");
+            putTimes("file replaced by rename", repeat(count -> {
+                Files.write(beside, small);
+                Files.move(beside, target, StandardCopyOption.ATOMIC_MOVE);
+            }));
+        }
+        if (trial.wants(Row.WRITERS)) {
+            measureWriters(directory, small);
+        }
+        if (trial.wants(Row.PIECES)) {
+            measurePieces(directory.resolve("pieces"));
+        }
+        if (trial.wants(Row.READ)) {
+            putTimes("read of 100 B", repeat(count -> Files.readAllBytes(target)));
+        }
+        trial.put("resident MiB, small tree", node.usage().residentMebibytes());
+        if (trial.wants(Row.LARGE)) {
+            measureLarge(directory, node, newcomer);
+        }
+    }
+
+    private void measureWriters(Path directory, byte[] content) {
         List<CompletableFuture<List<Long>>> writers = IntStream.range(0, WRITERS)
                 .mapToObj(writer -> CompletableFuture.supplyAsync(
-                        () -> repeat(count -> Files.write(directory.resolve(writer + "-" + count), small)),
+                        () -> repeat(count -> Files.write(directory.resolve(writer + "-" + count), content)),
                         command -> Thread.ofPlatform().start(command)))
                 .toList();
-        List<Long> all = new ArrayList<>();
-        writers.forEach(each -> all.addAll(each.join()));
-        put("new files of 8 writers /s", all.size() / seconds());
-        put("500 KB in 512 B writes, ms", millis(() -> {
-            try (OutputStream out = Files.newOutputStream(directory.resolve("pieces"))) {
+        int written = writers.stream().mapToInt(each -> each.join().size()).sum();
+        trial.put("new files of 8 writers /s", written / seconds());
+    }
+
+    private void measurePieces(Path file) throws IOException {
+        trial.put("500 KB in 512 B writes, ms", millis(() -> {
+            try (OutputStream out = Files.newOutputStream(file)) {
                 for (int piece = 0; piece < PIECES; piece++) {
                     out.write(new byte[PIECE]);
                 }
             }
         }));
-        putTimes("read of 100 B", repeat(count -> Files.readAllBytes(target)));
-        put("resident MiB, small tree", node.usage().residentMebibytes());
+    }
 
-        put(
+    private void measureLarge(Path directory, PmxcfsNode node, PmxcfsNode newcomer) throws IOException {
+        trial.put(
                 "write of 100 MB, s",
                 millis(() -> {
                             for (int file = 0; file < LARGE_FILES; file++) {
@@ -111,11 +127,12 @@ final class FilesRun {
         newcomer.start(CONF);
         Path arrived = newcomer.path("bench").resolve(last.getFileName());
         Deadline.in(LIMIT).await("the tree at node 3", () -> Files.exists(arrived), newcomer::log);
-        put("join of an empty node, s", (System.nanoTime() - started) / 1e9);
-        put("resident MiB, 100 MB tree", node.usage().residentMebibytes());
-        put("resident MiB, joined node", newcomer.usage().residentMebibytes());
+        trial.put("join of an empty node, s", (System.nanoTime() - started) / 1e9);
+        trial.put("resident MiB, 100 MB tree", node.usage().residentMebibytes());
+        trial.put("resident MiB, joined node", newcomer.usage().residentMebibytes());
         repeat(count -> Files.readAllBytes(last));
-        put("read of 1 MB, MB/s", repeat(count -> Files.readAllBytes(last)).size() / seconds() * LARGE / 1e6);
+        trial.put(
+                "read of 1 MB, MB/s", repeat(count -> Files.readAllBytes(last)).size() / seconds() * LARGE / 1e6);
     }
 
     private interface Access {
@@ -127,13 +144,13 @@ final class FilesRun {
     }
 
     private double seconds() {
-        return options.floodMillis() / 1e3;
+        return trial.options().floodMillis() / 1e3;
     }
 
     /** Once after the other for the length of a measurement; what each took, in ns. */
     private List<Long> repeat(Access access) {
         List<Long> times = new ArrayList<>();
-        long end = System.nanoTime() + options.floodMillis() * 1_000_000;
+        long end = System.nanoTime() + trial.options().floodMillis() * 1_000_000;
         try {
             long started = System.nanoTime();
             while (started < end) {
@@ -156,12 +173,8 @@ final class FilesRun {
 
     private void putTimes(String row, List<Long> times) {
         List<Long> sorted = times.stream().sorted().toList();
-        put(row + " /s", times.size() / seconds());
-        put(row + " p50, µs", sorted.get(sorted.size() / 2) / 1e3);
-        put(row + " p99, µs", sorted.get(sorted.size() * 99 / 100) / 1e3);
-    }
-
-    private void put(String what, double value) {
-        results.add(crypto, what, contender, value);
+        trial.put(row + " /s", times.size() / seconds());
+        trial.put(row + " p50, µs", sorted.get(sorted.size() / 2) / 1e3);
+        trial.put(row + " p99, µs", sorted.get(sorted.size() * 99 / 100) / 1e3);
     }
 }

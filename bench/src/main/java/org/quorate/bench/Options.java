@@ -1,50 +1,86 @@
 package org.quorate.bench;
 
-import java.util.ArrayList;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.interop.FloodCheck;
+import org.quorate.interop.MessagePattern;
 
 /**
  * What to measure.
  *
- * @param rounds        rings of each kind for each crypto setting
- * @param floodMillis   length of one throughput measurement
- * @param pings         round trips measured in each ring
- * @param sizes         message sizes of the throughput measurements, bytes
- * @param cryptos       crypto settings
- * @param kinds         kinds of ring, alternated
- * @param crash         whether to kill a node and wait for the new membership
- * @param controlSocket whether Quorate is driven by its control socket instead of libcpg
- * @param files         whether the cluster file system is measured instead of the ring
- * @param failures      whether the ring is measured under failures instead of for its speed
+ * @param rounds         rings of each kind for each crypto setting
+ * @param floodMillis    length of one measurement
+ * @param pings          round trips measured in each ring
+ * @param sizes          message sizes of the floods, bytes
+ * @param kinds          kinds of ring, alternated
+ * @param controlSocket  whether Quorate is driven by its control socket instead of libcpg
+ * @param cuts           of a link in each round; empty for as many as suit the kind
+ * @param lossPercents   shares of datagrams that are dropped
+ * @param lossMillis     length of one flood under loss
+ * @param originalPmxcfs what runs beside real corosync in place of our file system
  */
 record Options(
+        Suite suite,
+        List<Row> rows,
+        int nodes,
         int rounds,
         long floodMillis,
-        long pings,
+        int pings,
         List<Integer> sizes,
         List<Crypto> cryptos,
         List<Contender> kinds,
-        boolean crash,
         boolean controlSocket,
-        boolean files,
-        boolean failures) {
+        Optional<Integer> cuts,
+        List<Integer> lossPercents,
+        long lossMillis,
+        Optional<Path> originalPmxcfs) {
 
     static final String USAGE = """
-            usage: bench/run [--rounds N] [--seconds S] [--pings N] [--sizes A,B,…] [--crypto none,aes256] \
-            [--kinds real,quorate] [--no-crash] [--quick] [--control] [--files] [--failures]
-              --rounds N    rings of each kind and crypto setting, default 3; medians over them are printed
-              --seconds S   length of one throughput measurement, default 3
-              --pings N     round trips measured in each ring, default 2000
-              --sizes LIST  message sizes in bytes, default 64,1400,8192,61440,1048576
-              --crypto LIST none, aes256 (with sha256), aes128 (with sha1); default none,aes256
-              --kinds LIST  two of real, quorate, unrecorded (Quorate without its flight recorder), embedded (applications that are
-                            the nodes, by the Java API), or one; default real,quorate
-              --no-crash    without the crash of a node (8 s a ring at default timeouts)
-              --quick       one round of one second each
-              --control     drive Quorate by its control socket's cpg stream instead of the program on libcpg
-              --files       the cluster file system beside each kind, instead of the ring
-              --failures    cut links, loss, stopped, killed and vanished nodes, instead of the speed of a sound ring
+            usage: bench/run [--failures | --files | --client-limit | --micro] [OPTION…]
+              (none of them)    the speed of a sound ring; rows start, idle, round-trip, throughput, memory
+              --failures        cut links, loss, stopped, killed and vanished nodes; rows cut, stop, kill, loss, cable, silence
+              --files           the cluster file system; rows new, replaced, writers, read (these four: small), pieces, large
+              --client-limit    what the program on libcpg can itself send and take, beside the rate reached
+              --micro           codecs, crypto and assembly by JMH; takes only --seconds and --quick
+
+              --rows LIST       only these rows
+              --kinds LIST      a column each, with ratios to the first; default real,quorate
+                                  real, quorate, unrecorded (Quorate without its flight recorder)
+                                  1+2, 2+1, …: so many of corosync, then so many of Quorate; or a letter a node, as qcc
+                                  for a sound ring also embedded, jgroups, jgroups-sequencer: applications that are the nodes
+              --crypto LIST     none, aes256 (with sha256), aes128 (with sha1); default none,aes256
+              --rounds N        rings of each kind and crypto setting, default 3; medians over them are printed
+              --seconds S       length of one measurement, default 3
+              --quick           one round of one second each
+              --sizes LIST      message sizes in bytes, default 64,1400,8192,61440,1048576; fewer for other tables
+              --nodes N         3 to 16, default 3; for a sound ring and --client-limit
+              --pings N         round trips measured in each ring, default 2000
+              --control         drive Quorate by its control socket's cpg stream instead of the program on libcpg
+              --cuts N          link cuts a round, half of them within 10 s of a start; default 10, with corosync 2
+              --loss LIST       per cent of datagrams lost, default 1,5
+              --loss-seconds S  length of each flood under loss, default as --seconds
+              --original-pmxcfs FILE  with --files: nodes of real corosync run this program
             """;
+
+    private static final Set<String> FLAGS =
+            Set.of("--failures", "--files", "--client-limit", "--micro", "--quick", "--control");
+    private static final Set<String> WITH_VALUE = Set.of(
+            "--rows",
+            "--kinds",
+            "--crypto",
+            "--rounds",
+            "--seconds",
+            "--sizes",
+            "--nodes",
+            "--pings",
+            "--cuts",
+            "--loss",
+            "--loss-seconds",
+            "--original-pmxcfs");
 
     /** A crypto setting by its cipher. */
     enum Crypto {
@@ -59,61 +95,79 @@ record Options(
             this.cipher = cipher;
             this.hash = hash;
         }
+
+        static Crypto named(String word) {
+            return Stream.of(values())
+                    .filter(crypto -> crypto.cipher.equals(word))
+                    .findAny()
+                    .orElseThrow(() ->
+                            new IllegalArgumentException("--crypto: '" + word + "' is none of none, aes256, aes128"));
+        }
     }
 
-    static Options parse(String[] args) {
-        int rounds = 3;
-        long floodMillis = 3000;
-        long pings = 2000;
-        List<Integer> sizes = List.of(64, 1400, 8192, 61440, 1 << 20);
-        List<Crypto> cryptos = List.of(Crypto.NONE, Crypto.AES256);
-        List<Contender> kinds = List.of(Contender.REAL, Contender.QUORATE);
-        boolean crash = true;
-        boolean controlSocket = false;
-        boolean files = false;
-        boolean failures = false;
-        for (int i = 0; i < args.length; i++) {
-            switch (args[i]) {
-                case "--rounds" -> rounds = Integer.parseInt(value(args, ++i));
-                case "--seconds" -> floodMillis = Math.round(Double.parseDouble(value(args, ++i)) * 1000);
-                case "--pings" -> pings = Long.parseLong(value(args, ++i));
-                case "--sizes" ->
-                    sizes = words(args, ++i).stream().map(Integer::valueOf).toList();
-                case "--crypto" ->
-                    cryptos = words(args, ++i).stream().map(Crypto::valueOf).toList();
-                case "--kinds" ->
-                    kinds = words(args, ++i).stream().map(Contender::valueOf).toList();
-                case "--no-crash" -> crash = false;
-                case "--control" -> controlSocket = true;
-                case "--files" -> files = true;
-                case "--failures" -> failures = true;
-                case "--quick" -> {
-                    rounds = 1;
-                    floodMillis = 1000;
-                    pings = 500;
-                }
-                case "--help" -> throw new IllegalArgumentException("options");
-                default -> throw new IllegalArgumentException("unknown option " + args[i]);
+    static Options parse(String... words) {
+        Arguments arguments = new Arguments(words, FLAGS, WITH_VALUE);
+        Suite suite = suite(arguments);
+        boolean quick = arguments.has("--quick");
+        int nodes = arguments.number("--nodes", 3, 16).orElse(3);
+        long floodMillis = arguments.millis("--seconds").orElse(quick ? 1000L : 3000L);
+        List<Contender> kinds = kinds(arguments, suite, nodes);
+        return new Options(
+                suite,
+                arguments
+                        .list("--rows", word -> Row.named(word, suite))
+                        .map(named -> named.stream().flatMap(List::stream).toList())
+                        .orElse(Row.of(suite)),
+                nodes,
+                arguments.number("--rounds", 1, 1000).orElse(quick ? 1 : 3),
+                floodMillis,
+                arguments.number("--pings", 1, 100_000).orElse(quick ? 500 : 2000),
+                arguments
+                        .numbers("--sizes", MessagePattern.STAMP_BYTES, FloodCheck.MAX_SIZE)
+                        .orElse(suite.defaultSizes),
+                arguments.list("--crypto", Crypto::named).orElse(List.of(Crypto.NONE, Crypto.AES256)),
+                kinds,
+                arguments.has("--control"),
+                arguments.number("--cuts", 1, 10_000),
+                arguments.numbers("--loss", 1, 50).orElse(List.of(1, 5)),
+                arguments.millis("--loss-seconds").orElse(floodMillis),
+                arguments.text("--original-pmxcfs").map(file -> originalPmxcfs(file, kinds)));
+    }
+
+    private static Suite suite(Arguments arguments) {
+        Suite suite = Stream.of(Suite.values())
+                .filter(each -> arguments.has(each.option))
+                .findFirst()
+                .orElse(Suite.RING);
+        for (String option : arguments.given()) {
+            if (!suite.takes(option)) {
+                throw new IllegalArgumentException(option + " does not go with " + suite.title());
             }
         }
-        if (kinds.isEmpty() || kinds.size() > 2) {
-            throw new IllegalArgumentException("--kinds takes one or two kinds");
-        }
-        return new Options(rounds, floodMillis, pings, sizes, cryptos, kinds, crash, controlSocket, files, failures);
+        return suite;
     }
 
-    private static String value(String[] args, int at) {
-        if (at >= args.length) {
-            throw new IllegalArgumentException(args[at - 1] + " needs a value");
-        }
-        return args[at];
+    private static List<Contender> kinds(Arguments arguments, Suite suite, int nodes) {
+        return arguments
+                .list("--kinds", word -> {
+                    Contender contender = Contender.named(word, nodes);
+                    if (suite != Suite.RING && !contender.program().isDaemon()) {
+                        throw new IllegalArgumentException(
+                                "--kinds: " + word + " has no daemon, which " + suite.title() + " needs");
+                    }
+                    return contender;
+                })
+                .orElse(List.of(Contender.named("real", nodes), Contender.named("quorate", nodes)));
     }
 
-    private static List<String> words(String[] args, int at) {
-        List<String> words = new ArrayList<>();
-        for (String word : value(args, at).split(",")) {
-            words.add(word.toUpperCase(java.util.Locale.ROOT));
+    private static Path originalPmxcfs(String file, List<Contender> kinds) {
+        Path program = Path.of(file).toAbsolutePath();
+        if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
+            throw new IllegalArgumentException("--original-pmxcfs: " + file + " is no executable file");
         }
-        return words;
+        if (kinds.stream().noneMatch(Contender::hasCorosync)) {
+            throw new IllegalArgumentException("--original-pmxcfs: none of --kinds has a node of real corosync");
+        }
+        return program;
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.bench;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ final class Results {
     private final Map<Options.Crypto, Map<String, Map<Contender, List<Double>>>> values =
             new EnumMap<>(Options.Crypto.class);
 
-    /** @param contenders one or two, in the order of their columns */
+    /** @param contenders in the order of their columns; ratios are to the first */
     Results(List<Contender> contenders) {
         this.contenders = List.copyOf(contenders);
     }
@@ -24,7 +25,7 @@ final class Results {
 
     private List<Double> row(Options.Crypto crypto, String what, Contender contender) {
         return values.computeIfAbsent(crypto, c -> new LinkedHashMap<>())
-                .computeIfAbsent(what, w -> new EnumMap<>(Contender.class))
+                .computeIfAbsent(what, w -> new HashMap<>())
                 .computeIfAbsent(contender, k -> new ArrayList<>());
     }
 
@@ -37,16 +38,20 @@ final class Results {
 
     void print(PrintStream out) {
         values.forEach((crypto, rows) -> {
-            out.printf("%ncrypto %s/%s%n  %-36s", crypto.cipher, crypto.hash, "median");
-            contenders.forEach(contender -> out.printf(" %12s", contender.heading()));
-            out.println(contenders.size() == 2 ? "      ratio" : "");
+            out.printf("%ncrypto %s/%s%n  %-38s", crypto.cipher, crypto.hash, "median");
+            out.printf(" %12s", contenders.getFirst().heading());
+            contenders.stream().skip(1).forEach(contender -> out.printf(" %12s %7s", contender.heading(), "ratio"));
+            out.println();
             rows.forEach((what, measured) -> {
-                out.printf("  %-36s", what);
                 List<Double> medians = contenders.stream()
                         .map(contender -> median(measured.getOrDefault(contender, List.of())))
                         .toList();
-                medians.forEach(value -> out.printf(" %12s", format(value)));
-                out.println(medians.size() == 2 ? " %10.2f".formatted(medians.get(1) / medians.get(0)) : "");
+                double first = medians.getFirst();
+                out.printf("  %-38s %12s", what, format(first));
+                medians.stream()
+                        .skip(1)
+                        .forEach(value -> out.printf(" %12s %7s", format(value), format(value / first)));
+                out.println();
             });
         });
     }
@@ -61,6 +66,9 @@ final class Results {
     }
 
     private static String format(double value) {
+        if (!Double.isFinite(value)) {
+            return "-";
+        }
         return value >= 1000
                 ? "%.0f".formatted(value)
                 : value >= 10 ? "%.1f".formatted(value) : "%.2f".formatted(value);

@@ -1,46 +1,63 @@
 package org.quorate.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.interop.Kind;
 
 class OptionsTest {
 
     @Test
-    void measuresBothKindsByDefault() {
-        Options options = Options.parse(new String[0]);
-        assertThat(options.kinds()).containsExactly(Contender.REAL, Contender.QUORATE);
+    void measuresTheRingOfBothKindsByDefault() {
+        Options options = Options.parse();
+        assertThat(options.suite()).isEqualTo(Suite.RING);
+        assertThat(options.kinds()).extracting(Contender::heading).containsExactly("corosync", "Quorate");
         assertThat(options.cryptos()).containsExactly(Options.Crypto.NONE, Options.Crypto.AES256);
     }
 
     @Test
-    void measuresTheRingUnlessAskedForFiles() {
-        assertThat(Options.parse(new String[0]).files()).isFalse();
-        assertThat(Options.parse(new String[] {"--files"}).files()).isTrue();
-    }
-
-    @Test
     void takesListsInAnyCase() {
-        Options options = Options.parse(
-                new String[] {"--sizes", "1,2", "--crypto", "aes128", "--kinds", "quorate", "--seconds", "0.5"});
-        assertThat(options.sizes()).containsExactly(1, 2);
+        Options options = Options.parse("--sizes", "8,9", "--crypto", "AES128", "--seconds", "0.5", "--quick");
+        assertThat(options.sizes()).containsExactly(8, 9);
         assertThat(options.cryptos()).containsExactly(Options.Crypto.AES128);
-        assertThat(options.kinds()).containsExactly(Contender.QUORATE);
         assertThat(options.floodMillis()).isEqualTo(500);
     }
 
     @Test
-    void refusesWhatItDoesNotKnow() {
-        assertThatThrownBy(() -> Options.parse(new String[] {"--crypto", "rot13"}))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> Options.parse(new String[] {"--rounds"})).hasMessageContaining("--rounds");
+    void makesMixedRings() {
+        assertThat(Options.parse("--kinds", "1+2,qcc").kinds())
+                .extracting(Contender::kinds)
+                .containsExactly(
+                        List.of(Kind.REAL, Kind.QUORATE, Kind.QUORATE), List.of(Kind.QUORATE, Kind.REAL, Kind.REAL));
     }
 
     @Test
-    void takesTheMiddleOfTheRounds() {
-        assertThat(Results.median(List.of(3.0, 1.0, 2.0))).isEqualTo(2.0);
-        assertThat(Results.median(List.of(4.0, 1.0))).isEqualTo(2.5);
+    void choosesRows() {
+        assertThat(Options.parse("--rows", "small", "--files").rows())
+                .containsExactly(Row.NEW, Row.REPLACED, Row.WRITERS, Row.READ);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            --crypto rot13                  | --crypto: 'rot13' is none of
+            --rounds                        | --rounds needs a value
+            --nodes 17                      | --nodes: '17' is no number from 3 to 16
+            --seconds NaN                   | --seconds: 'NaN' is no time
+            --nodes 4 --kinds 1+2           | 1+2 has 3 nodes, but the rings have 4
+            --kinds real,real               | names something twice
+            --files --nodes 4               | --nodes does not go with --files
+            --files --failures              | --files does not go with --failures
+            --failures --kinds jgroups      | jgroups has no daemon
+            --rows kill                     | 'kill' is none of start, idle
+            --files --original-pmxcfs /     | / is no executable file
+            """)
+    void saysWhatIsWrong(String words, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Options.parse(words.split(" ")))
+                .withMessageContaining(message);
     }
 }

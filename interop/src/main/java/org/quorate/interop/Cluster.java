@@ -292,12 +292,8 @@ public final class Cluster implements AutoCloseable {
         return joinGroup(group, ids, node -> node.openLibcpg(group));
     }
 
-    /** As {@link #joinGroup}, with applications that are the nodes themselves; the nodes must not run. */
-    public List<CpgClient> joinGroupEmbedded(String group, int... ids) {
-        return joinGroup(group, ids, node -> node.openEmbedded(group));
-    }
-
-    private List<CpgClient> joinGroup(String group, int[] ids, Function<ClusterNode, CpgClient> opening) {
+    /** As {@link #joinGroup}, with the clients that {@code opening} makes; they join in the order of {@code ids}. */
+    public List<CpgClient> joinGroup(String group, int[] ids, Function<ClusterNode, CpgClient> opening) {
         List<CpgClient> joined = new ArrayList<>();
         for (int id : ids) {
             CpgClient client = opening.apply(node(id));

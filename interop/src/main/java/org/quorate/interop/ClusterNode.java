@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.interop.api.EmbeddedApplication;
 
 /** One node of a ring, of either kind: a process in its namespace with its own files. */
 public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
@@ -35,22 +34,17 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
     public abstract CpgClient openCpg(String traceName);
 
     /** Opens a client that is the C program on libcpg, whatever the kind of the node. */
-    final NativeCpgClient openLibcpg(String traceName) {
+    public final NativeCpgClient openLibcpg(String traceName) {
         return new NativeCpgClient(
                 this,
                 beside(List.of(
                         CProgram.CPG_CLIENT.path().toString(), trace(traceName).toString())));
     }
 
-    /** Starts an application that is this node. */
-    final NativeCpgClient openEmbedded(String traceName) {
+    /** Starts a Java program on this node's machine that speaks as the C program does, and needs no daemon. */
+    public final CpgClient openApplication(Class<?> program, String... arguments) {
         return new NativeCpgClient(
-                this,
-                beside(JavaCommand.of(
-                        List.of("-Xmx512m"),
-                        EmbeddedApplication.class.getName(),
-                        config().toString(),
-                        trace(traceName).toString())));
+                this, namespace.inside(JavaCommand.of(List.of("-Xmx512m"), program.getName(), arguments)));
     }
 
     /** Waits until the node takes clients, and opens one that keeps a history. */
@@ -113,7 +107,12 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         return namespace;
     }
 
-    final Path config() {
+    /** On the first link. */
+    public final String address() {
+        return namespace.address(0);
+    }
+
+    public final Path config() {
         return directory.resolve("corosync.conf");
     }
 

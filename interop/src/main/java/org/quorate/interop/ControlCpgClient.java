@@ -37,7 +37,7 @@ final class ControlCpgClient implements CpgClient {
     private long hash = OrderHash.START;
     private long firstNanos;
     private long lastNanos;
-    private boolean hashing = true;
+    private @Nullable FloodCheck check;
     private boolean ended;
     private @Nullable Throwable failure;
 
@@ -75,7 +75,9 @@ final class ControlCpgClient implements CpgClient {
                 }
                 count++;
                 bytes += length;
-                if (hashing) {
+                if (check != null) {
+                    check.verify(buffer, offset, length);
+                } else {
                     long sender = OrderHash.add(OrderHash.add(OrderHash.add(hash, fromNode), fromPid), length);
                     hash = OrderHash.add(sender, buffer, offset, length);
                     write(() -> "m " + Integer.toUnsignedString(fromNode) + " " + Integer.toUnsignedString(fromPid)
@@ -262,6 +264,9 @@ final class ControlCpgClient implements CpgClient {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+            if (check != null && !check.damage().isEmpty()) {
+                throw new AssertionError("the client of " + node + " was delivered " + check.damage());
+            }
             return new Account(count, bytes, OrderHash.text(hash), firstNanos, lastNanos);
         }
     }
@@ -307,9 +312,12 @@ final class ControlCpgClient implements CpgClient {
     }
 
     @Override
-    public void ignoreContent() {
+    public void expect(int size) {
         synchronized (lock) {
-            hashing = false;
+            if (check == null) {
+                check = new FloodCheck();
+            }
+            check.expect(size);
         }
     }
 

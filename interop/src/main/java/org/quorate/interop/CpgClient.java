@@ -57,8 +57,11 @@ public sealed interface CpgClient extends AutoCloseable permits NativeCpgClient,
 
     RoundTrip ping(long count, int size);
 
-    /** Counts deliveries without hashing them, so that a benchmark measures the ring and not the account. */
-    void ignoreContent();
+    /**
+     * From now on deliveries are not hashed, which would be most of what a benchmark measures, but held to a {@link FloodCheck} for this
+     * size. {@link #account} fails after one that does not pass.
+     */
+    void expect(int size);
 
     boolean isAlive();
 

@@ -1,15 +1,20 @@
 package org.quorate.interop;
 
+import java.util.Arrays;
+import org.quorate.base.wire.Endian;
+
 /** What the n-th message of a client contains: the program in C and the client in Java make the same. */
-final class MessagePattern {
+public final class MessagePattern {
+    /** The number of a message is at its beginning. */
+    public static final int STAMP_BYTES = 8;
+
     private static final int SPAN = 4096;
     private static final int SHIFT = 7;
-    private static final int STAMP_BYTES = 8;
 
     private final byte[] bytes;
 
     /** @param maxSize of a message */
-    MessagePattern(int maxSize) {
+    public MessagePattern(int maxSize) {
         bytes = new byte[maxSize + SPAN];
         long random = 88172645463325252L;
         for (int i = 0; i < bytes.length; i++) {
@@ -20,6 +25,22 @@ final class MessagePattern {
         }
     }
 
+    private static int start(long sequence) {
+        return Math.floorMod(sequence * SHIFT, SPAN);
+    }
+
+    /** Makes {@code message}, which has room for the stamp, message number {@code sequence}. */
+    public void fill(long sequence, byte[] message) {
+        System.arraycopy(bytes, start(sequence), message, 0, message.length);
+        Endian.LITTLE.putLong(message, 0, sequence);
+    }
+
+    /** Whether the message at {@code offset} has the bytes of number {@code sequence} in a range behind its stamp. */
+    boolean matches(long sequence, byte[] buffer, int offset, int from, int to) {
+        int start = start(sequence);
+        return Arrays.equals(buffer, offset + from, offset + to, bytes, start + from, start + to);
+    }
+
     /** What is done with a message; its bytes are valid only meanwhile. */
     interface Use<E extends Exception> {
         void of(byte[] buffer, int offset, int length) throws E;
@@ -27,7 +48,7 @@ final class MessagePattern {
 
     /** Makes message number {@code sequence}, counted from 0. */
     <E extends Exception> void use(long sequence, int size, Use<E> use) throws E {
-        int start = (int) (sequence * SHIFT % SPAN);
+        int start = start(sequence);
         byte[] keep = new byte[STAMP_BYTES];
         System.arraycopy(bytes, start, keep, 0, STAMP_BYTES);
         for (int i = 0; i < Math.min(size, STAMP_BYTES); i++) {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The C program against libcpg, driven by its stdin and stdout. */
-final class NativeCpgClient implements CpgClient {
+/** The C program against libcpg, or an application that speaks as it does, driven by its stdin and stdout. */
+public final class NativeCpgClient implements CpgClient {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
 
@@ -153,6 +153,10 @@ final class NativeCpgClient implements CpgClient {
     @Override
     public Account account() {
         JsonNode report = ask("report", "report", ANSWER_LIMIT);
+        String damage = report.path("damage").asText();
+        if (!damage.isEmpty()) {
+            throw new AssertionError("the client of " + node + " was delivered " + damage);
+        }
         return new Account(
                 report.path("count").asLong(),
                 report.path("bytes").asLong(),
@@ -184,8 +188,20 @@ final class NativeCpgClient implements CpgClient {
     }
 
     @Override
-    public void ignoreContent() {
-        ask("hashing off", "hashing", ANSWER_LIMIT);
+    public void expect(int size) {
+        ask("expect " + size, "expect", ANSWER_LIMIT);
+    }
+
+    /** The client's own processor time for one message, in ns. */
+    public record Cost(double sendingNanos, double takingNanos) {}
+
+    /** Has it send bursts and take their echo by turns for so long. */
+    public Cost cost(long millis, int size) {
+        JsonNode cost = ask("cost " + millis + " " + size, "cost", ANSWER_LIMIT.plusMillis(millis));
+        double count = cost.path("count").asDouble();
+        return new Cost(
+                cost.path("sending_ns").asDouble() / count,
+                cost.path("taking_ns").asDouble() / count);
     }
 
     /** Stops reading and everything else until {@link #resume}. */

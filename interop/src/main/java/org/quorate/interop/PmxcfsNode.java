@@ -20,6 +20,7 @@ public final class PmxcfsNode implements AutoCloseable {
     private final ClusterNode node;
     private final Path directory;
     private final Path corosyncConf;
+    private @Nullable Path original;
     private @Nullable Process process;
 
     /** Prepares one with a machine's file of its own; nothing runs. */
@@ -31,6 +32,14 @@ public final class PmxcfsNode implements AutoCloseable {
         this.node = node;
         this.directory = node.directory().resolve("pmxcfs");
         this.corosyncConf = corosyncConf;
+    }
+
+    /** Prepares one that is this program, which knows only the original's paths and takes its name from the machine. */
+    public static PmxcfsNode original(ClusterNode node, Path program) {
+        PmxcfsNode files =
+                new PmxcfsNode(node, OriginalPaths.corosyncConf(node.directory().resolve("pmxcfs")));
+        files.original = program;
+        return files;
     }
 
     /** Prepares one whose machine's file is the one that the daemon reads. */
@@ -58,7 +67,7 @@ public final class PmxcfsNode implements AutoCloseable {
     }
 
     private void prepare(String text) throws IOException {
-        Files.createDirectories(directory);
+        Files.createDirectories(corosyncConf.getParent());
         Files.writeString(corosyncConf, text);
     }
 
@@ -100,6 +109,9 @@ public final class PmxcfsNode implements AutoCloseable {
     }
 
     private List<String> command() {
+        if (original != null) {
+            return OriginalPaths.around(directory, name(), node.address(), List.of(original.toString(), "-f"));
+        }
         String launcher = System.getProperty("interop.quorate");
         return launcher == null
                 ? JavaCommand.of(
@@ -138,7 +150,7 @@ public final class PmxcfsNode implements AutoCloseable {
     }
 
     private Path pidFile() {
-        return directory.resolve("pid");
+        return original == null ? directory.resolve("pid") : OriginalPaths.pidFile(directory);
     }
 
     private Process running() {
@@ -151,7 +163,8 @@ public final class PmxcfsNode implements AutoCloseable {
     /** A path in the mount, through the process's own view of the machine. */
     public Path path(String name) {
         long pid = process == null ? node.pid() : process.pid();
-        return Path.of("/proc/" + pid + "/root" + directory.resolve("mnt")).resolve(name);
+        Path mount = original == null ? directory.resolve("mnt") : OriginalPaths.MOUNT;
+        return Path.of("/proc/" + pid + "/root" + mount).resolve(name);
     }
 
     /** Local clients of its service, by the libqb that is installed. */

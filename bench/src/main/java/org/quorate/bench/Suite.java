@@ -1,0 +1,40 @@
+package org.quorate.bench;
+
+import java.util.List;
+
+/** The tables that there are; a run makes one. */
+enum Suite {
+    RING(
+            "",
+            List.of(64, 1400, 8192, 61440, 1 << 20),
+            "--kinds --crypto --rounds --rows --sizes --nodes --pings --control"),
+    FAILURES(
+            "--failures",
+            List.of(64, 1400, 61440),
+            "--kinds --crypto --rounds --rows --sizes --cuts --loss --loss-seconds"),
+    FILES("--files", List.of(), "--kinds --crypto --rounds --rows --original-pmxcfs"),
+    CLIENT_LIMIT("--client-limit", List.of(64, 1400), "--kinds --crypto --rounds --sizes --nodes"),
+    MICRO("--micro", List.of(), "");
+
+    /** That asks for it. */
+    final String option;
+
+    final List<Integer> defaultSizes;
+    private final List<String> options;
+
+    Suite(String option, List<Integer> defaultSizes, String options) {
+        this.option = option;
+        this.defaultSizes = defaultSizes;
+        this.options = List.of(options.split(" "));
+    }
+
+    boolean takes(String given) {
+        return options.contains(given)
+                || List.of(option, "--seconds", "--quick").contains(given);
+    }
+
+    /** For messages. */
+    String title() {
+        return this == RING ? "the ring's rows" : option;
+    }
+}

@@ -1,0 +1,88 @@
+package org.quorate.bench;
+
+import java.time.Duration;
+import java.util.List;
+import org.quorate.interop.CpgClient;
+import org.quorate.interop.Deadline;
+import org.quorate.interop.Streams;
+
+/** Messages from the first client of a group. Each client verifies their order, size and content, and must get all of them. */
+record Traffic(List<CpgClient> clients) {
+    static final int PING_BYTES = 64;
+
+    private static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
+    private static final long WARM_UP_MILLIS = 3000;
+
+    /** What arrived at the second client, and in how long from the start of sending. */
+    record Flood(long messages, long bytes, double seconds) {
+        double rate() {
+            return messages / seconds;
+        }
+    }
+
+    /** A size as rows have it. */
+    static String name(int size) {
+        return size % (1 << 20) == 0
+                ? size / (1 << 20) + " MiB"
+                : size % 1024 == 0 ? size / 1024 + " KiB" : size + " B";
+    }
+
+    /** Every kind gets it: page faults, slow start of the window and compilation are not what is compared. */
+    void warmUp(Options options) {
+        long millis = options.floodMillis();
+        flood(Math.clamp(WARM_UP_MILLIS, millis, 3 * millis), options.sizes().getFirst());
+    }
+
+    CpgClient.RoundTrip ping(int count) {
+        prepare(PING_BYTES);
+        CpgClient.RoundTrip times = clients.getFirst().ping(count, PING_BYTES);
+        awaitDelivered(count);
+        return times;
+    }
+
+    /** Sends flat out and waits until every client has everything. */
+    Flood flood(long millis, int size) {
+        long started = startFlood(millis, size);
+        Deadline.in(Duration.ofMillis(millis)).elapse();
+        drain();
+        CpgClient.Account account = clients.get(1).account();
+        // All kinds of client read the monotonic clock. From the first delivery on would flatter one that reads late.
+        return new Flood(account.count(), account.bytes(), (account.lastNanos() - started) / 1e9);
+    }
+
+    /** Returns the monotonic time of the start; {@link #drain} must follow. */
+    long startFlood(long millis, int size) {
+        prepare(size);
+        long started = System.nanoTime();
+        clients.getFirst().flood(millis, size);
+        return started;
+    }
+
+    /** Messages of this flood at the second client so far. */
+    long delivered() {
+        return clients.get(1).account().count();
+    }
+
+    void drain() {
+        Deadline.in(DRAIN_LIMIT).await("the flood to end", clients.getFirst()::sentAll);
+        awaitDelivered(clients.getFirst().sentCount());
+    }
+
+    private void prepare(int size) {
+        for (CpgClient client : clients) {
+            client.reset();
+            client.expect(size);
+        }
+    }
+
+    private void awaitDelivered(long sent) {
+        Streams.awaitDelivered(clients, sent, DRAIN_LIMIT);
+        for (CpgClient client : clients) {
+            long count = client.account().count();
+            if (count != sent) {
+                throw new AssertionError(
+                        "the client of " + client.node() + " was delivered " + count + " messages of " + sent);
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.quorate.bench.application;
+
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import org.jgroups.BytesMessage;
+import org.jgroups.JChannel;
+import org.jgroups.Message;
+import org.jgroups.Receiver;
+import org.jgroups.View;
+import org.quorate.interop.CpgClient;
+
+/** An application with total order by JGroups. The member that joins first is the coordinator, and so the sequencer. */
+public final class JGroupsApplication implements Receiver {
+    /**
+     * What may be sent and not have come back. SEQUENCER keeps all of that, and nothing else holds a sender back for the sake of the
+     * sequencer's own queue. Twice the credits of the stack's flow control, so that the window is not what sets the pace.
+     */
+    private static final int WINDOW_BYTES = 4 << 20;
+
+    /** What a message takes of the window beside its content: headers and objects. */
+    private static final int OVERHEAD_BYTES = 256;
+
+    private final LineProtocol lines = new LineProtocol();
+    private final Semaphore window = new Semaphore(WINDOW_BYTES);
+    private final JChannel channel;
+
+    private JGroupsApplication(JChannel channel) {
+        this.channel = channel;
+    }
+
+    /** Arguments: a name, its address, the coordinator's address. */
+    public static void main(String[] arguments) throws Exception {
+        System.setProperty("java.net.preferIPv4Stack", "true");
+        // else it finds SLF4J, which has no provider here, and its warnings are lost
+        System.setProperty("jgroups.use.jdk_logger", "true");
+        System.setProperty("bench.address", arguments[1]);
+        System.setProperty("bench.coordinator", arguments[2]);
+        try (JChannel channel = new JChannel("org/quorate/bench/application/jgroups.xml")) {
+            JGroupsApplication application = new JGroupsApplication(channel);
+            channel.name(arguments[0]).setReceiver(application);
+            application.lines.serve(group -> {
+                channel.connect(group);
+                return application::send;
+            });
+        }
+    }
+
+    private void send(byte[] content) throws Exception {
+        window.acquire(content.length + OVERHEAD_BYTES);
+        // JGroups keeps the array; Quorate makes its copy inside.
+        channel.send(new BytesMessage(null, content.clone()));
+    }
+
+    @Override
+    public void receive(Message message) {
+        lines.onMessage(message.getArray(), message.getOffset(), message.getLength());
+        if (message.getSrc().equals(channel.getAddress())) {
+            window.release(message.getLength() + OVERHEAD_BYTES);
+        }
+    }
+
+    /** JGroups has no node ids and the harness only counts members, so their ranks stand in. */
+    @Override
+    public void viewAccepted(View view) {
+        lines.onMembers(IntStream.rangeClosed(1, view.size())
+                .mapToObj(rank -> new CpgClient.Member(rank, 0))
+                .toList());
+    }
+}

@@ -1,0 +1,59 @@
+package org.quorate.interop;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The fixed paths and the host name of the original's pmxcfs (spec 60 §1.2, §1.3), private to one process, so that several run on one
+ * machine. What it keeps lies below a directory of the node.
+ */
+final class OriginalPaths {
+    static final Path MOUNT = Path.of("/etc/pve");
+
+    /** Overlays give it mount points that the machine may lack. The data base stays on the disk that ours is on. */
+    private static final String SCRIPT = """
+            set -e
+            cd "$1"
+            mkdir -p layers state run corosync
+            mount -t tmpfs layers layers
+            mkdir -p layers/etc/pve layers/etc/corosync layers/etc.work layers/lib/pve-cluster layers/lib.work
+            printf '127.0.0.1 localhost\\n%s %s\\n' "$3" "$2" >layers/etc/hosts
+            mount -t overlay etc -o lowerdir=/etc,upperdir=layers/etc,workdir=layers/etc.work /etc
+            mount -t overlay lib -o lowerdir=/var/lib,upperdir=layers/lib,workdir=layers/lib.work /var/lib
+            mount --bind corosync /etc/corosync
+            mount --bind state /var/lib/pve-cluster
+            mount --bind run /run
+            hostname "$2"
+            shift 3
+            exec "$@"
+            """;
+
+    private OriginalPaths() {}
+
+    /** The command that becomes {@code program} on a machine of this name and address. */
+    static List<String> around(Path directory, String hostName, String address, List<String> program) {
+        return Stream.concat(
+                        Stream.of(
+                                "unshare",
+                                "-m",
+                                "-u",
+                                "sh",
+                                "-c",
+                                SCRIPT,
+                                "sh",
+                                directory.toString(),
+                                hostName,
+                                address),
+                        program.stream())
+                .toList();
+    }
+
+    static Path corosyncConf(Path directory) {
+        return directory.resolve("corosync").resolve("corosync.conf");
+    }
+
+    static Path pidFile(Path directory) {
+        return directory.resolve("run").resolve("pve-cluster.pid");
+    }
+}
