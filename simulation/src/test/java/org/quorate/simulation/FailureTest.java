@@ -251,13 +251,26 @@ class FailureTest {
             Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("fast_recovery: " + fast), 1);
             ring.cluster.runFor(2000);
             ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withLoss(loss));
-            rates.add(ring.flood(size, 1000));
+            rates.add(ring.flood(size, 200));
             ring.assertUnchanged();
         }
         System.out.printf(
                 "%d bytes, loss %s: %.1f MB/s by timeouts, else %.1f%n",
                 size, loss, rates.getFirst() / 1e6, rates.getLast() / 1e6);
         assertThat(rates.getLast()).isGreaterThan(Math.max(30e6, 2 * rates.getFirst()));
+    }
+
+    @Test
+    void aWindowThatGrowsCarriesMoreUnderLoss() {
+        List<Double> rates = new ArrayList<>();
+        for (ClusterPlan plan : List.of(ClusterPlan.ofNodes(3).totem("window_growth: 1"), ClusterPlan.ofNodes(3))) {
+            Ring ring = new Ring(plan, 1);
+            ring.cluster.runFor(2000);
+            ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withLoss(0.05));
+            rates.add(ring.flood(60_000, 100));
+            ring.assertUnchanged();
+        }
+        assertThat(rates.getLast()).isGreaterThan(2 * rates.getFirst());
     }
 
     @ParameterizedTest

@@ -51,6 +51,7 @@ final class Outbox {
     void sendJoin() {
         MembJoin join = new MembJoin();
         join.header.nodeId = ring.self;
+        join.header.encapsulated = below.repair() == null ? 0 : MembJoin.OF_QUORATE;
         join.procList = ring.proc.toArray();
         join.failedList = ring.failed.toArray();
         sendJoin(join);

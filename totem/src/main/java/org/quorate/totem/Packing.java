@@ -62,6 +62,11 @@ final class Packing {
         netMtu = effectiveMtu(configured);
     }
 
+    /** Of a packet that is not cut smaller for losses. */
+    int fullPacketBytes() {
+        return netMtu;
+    }
+
     // ------------------------------------------------------------------- room
 
     private int available() {

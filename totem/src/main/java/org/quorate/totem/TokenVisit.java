@@ -1,12 +1,16 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.ACCELERATED_MESSAGES;
 import static org.quorate.config.key.TotemKeys.CANCEL_TOKEN_HOLD_ON_RETRANSMIT;
 import static org.quorate.config.key.TotemKeys.FAIL_RECV_CONST;
 import static org.quorate.config.key.TotemKeys.MISS_COUNT_CONST;
 import static org.quorate.config.key.TotemKeys.SEQNO_UNCHANGED_CONST;
 import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
 
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.time.Timers;
+import org.quorate.base.wire.Endian;
 import org.quorate.totem.queue.MessageBuffer;
 import org.quorate.totem.queue.Sequence;
 import org.quorate.totem.queue.SortQueue;
@@ -32,6 +36,23 @@ final class TokenVisit {
     private final TokenWatch watch;
     private final LossGauge losses;
     private final RetransmitLines retransmitLines;
+    private final Kin kin;
+    private final WindowGrowth growth;
+    private final Lingering lingering;
+
+    /** The token while this member lingers: copies that come meanwhile are decoded over the one that was handed in. */
+    private final OrfToken kept = new OrfToken();
+
+    private final byte[] keptBytes = new byte[OrfToken.MAX_BYTES];
+
+    /** Of the window, for this visit. */
+    private int places;
+
+    /** The token's aru at the visit before this one. */
+    private int aruBefore;
+
+    /** Numbered at this visit and not sent yet, in order. */
+    private final ArrayDeque<MessageBuffer> numbered = new ArrayDeque<>();
 
     /** Whether this visit passes the token on rather than holding it. */
     private boolean forward;
@@ -51,7 +72,12 @@ final class TokenVisit {
             TotemListener above,
             TokenWatch watch,
             LossGauge losses,
+            Kin kin,
+            Timers clock,
             RetransmitLines retransmitLines) {
+        this.kin = kin;
+        this.growth = new WindowGrowth(ring);
+        this.lingering = new Lingering(ring, clock, this::goOn);
         this.watch = watch;
         this.losses = losses;
         this.retransmitLines = retransmitLines;
@@ -82,17 +108,21 @@ final class TokenVisit {
             return;
         }
         watch.onVisit();
+        lingering.stop();
+        boolean isOnlySender = lingering.isOnlySender(token);
         ring.isInstalledByAll = ring.state == TotemState.OPERATIONAL;
         releaseWhatAllHave(token);
         safePoints.onVisit();
         packing.flush();
-        int lastAru = ring.lastAru;
+        aruBefore = ring.lastAru;
         ring.lastAru = token.aru;
         int allowed = flowControl.allowance(token, queues.backlog(), nowNanos);
         stats.onToken(nowNanos, ring.backlog);
 
         int requestsBefore = token.requestCount();
-        int retransmitted = retransmit(token, allowed);
+        growth.onVisit(token, kin.isWholeRing(), packing.fullPacketBytes());
+        retransmit(token, allowed);
+        int retransmitted = growth.used();
         requestMissing(token);
         if (ring.parameters.isOn(CANCEL_TOKEN_HOLD_ON_RETRANSMIT)
                 && ring.tokenHeld
@@ -100,12 +130,59 @@ final class TokenVisit {
             ring.tokenHeld = false;
             forward = true;
         }
-        int sent = retransmitted
-                + sendNew(token, boundByWindow(token, flowControl.forNewMessages(allowed - retransmitted)));
-        flowControl.account(token, sent);
+        places = retransmitted + boundByWindow(token, flowControl.forNewMessages(allowed - retransmitted));
+        number(token, places);
+        if (lingering.waits(token, numbered.size(), isOnlySender && forward && mayLinger())) {
+            ring.lastTokenSeq = token.tokenSeq;
+            var _ = kept.decode(keptBytes, 0, token.encode(keptBytes, 0), Endian.LITTLE);
+            linger();
+        } else {
+            finish(token);
+        }
+    }
+
+    /** A client has a message for this visit or the next. */
+    void onMessage() {
+        lingering.onMessage();
+    }
+
+    private boolean mayLinger() {
+        return kin.isWholeRing()
+                && !ring.waitingTransAck
+                && !losses.isLossy()
+                && !queues.hasNext()
+                && Integer.compareUnsigned(growth.used(), places) < 0;
+    }
+
+    private void linger() {
+        sendNumbered(kept, 0);
+        ordering.deliver(ring.highSeqReceived);
+    }
+
+    private void goOn() {
+        if (ring.left || ring.state != TotemState.OPERATIONAL || !ring.isMyRing(kept.ringRep, kept.ringSeq)) {
+            lingering.stop();
+            return;
+        }
+        packing.flush();
+        number(kept, places);
+        if (lingering.waits(kept, numbered.size(), mayLinger())) {
+            linger();
+        } else {
+            // whatever copies of the token have made of these
+            forward = true;
+            ring.tokenHeld = false;
+            finish(kept);
+        }
+    }
+
+    private void finish(OrfToken token) {
+        sendNumbered(token, afterToken());
+        flowControl.account(token, growth.used());
         updateAru(token);
-        ring.aruCount = token.aru == lastAru && token.aruAddr != 0 ? ring.aruCount + 1 : 0;
+        ring.aruCount = token.aru == aruBefore && token.aruAddr != 0 ? ring.aruCount + 1 : 0;
         if (ring.aruCount > ring.parameters.get(FAIL_RECV_CONST) && token.aruAddr == ring.self) {
+            sendNumbered(token, 0);
             declareFailure();
         } else {
             passOn(token);
@@ -150,16 +227,15 @@ final class TokenVisit {
 
     // ---------------------------------------------------------- retransmission
 
-    /** Sends what others ask for and I have; returns how many (spec 20 §5.2.2). */
-    private int retransmit(OrfToken token, int allowed) {
+    /** Sends what others ask for and I have (spec 20 §5.2.2). */
+    private void retransmit(OrfToken token, int allowed) {
         if (token.requestCount() == 0) {
-            return 0;
+            return;
         }
         retransmitLines.tell(token);
         SortQueue queue = ordering.current();
-        int sent = 0;
         int i = 0;
-        while (i < token.requestCount() && Integer.compareUnsigned(sent, allowed) < 0) {
+        while (i < token.requestCount() && Integer.compareUnsigned(growth.used(), allowed) < 0) {
             MessageBuffer message = token.isRequestOf(i, ring.ringId) ? find(queue, token.requestSeq(i)) : null;
             if (message == null) {
                 i++;
@@ -169,9 +245,8 @@ final class TokenVisit {
             token.removeRequest(i);
             stats.mcastRetx++;
             losses.onLoss();
-            sent++;
+            growth.count(message.length);
         }
-        return sent;
     }
 
     private @Nullable MessageBuffer find(SortQueue queue, int seq) {
@@ -207,35 +282,46 @@ final class TokenVisit {
 
     /** Nothing may be numbered that the window of a slow member cannot hold (spec 20 §5.1 step 13). */
     private int boundByWindow(OrfToken token, int allowed) {
-        int limit = ring.lastReleased + SortQueue.WINDOW - allowed - ring.parameters.get(WINDOW_SIZE);
+        int limit =
+                ring.lastReleased + SortQueue.WINDOW - (allowed + ring.parameters.get(WINDOW_SIZE)) * growth.factor();
         return Sequence.lt(limit, token.seq) ? 0 : allowed;
     }
 
-    /**
-     * Numbers and sends what waits; the token covers all of it when this returns. An accelerated token would go out in between
-     * (spec 20 §12.2), with the last messages after it.
-     */
-    private int sendNew(OrfToken token, int allowed) {
+    /** Numbers what waits, until the visit has used so many places of the window; the token covers all of it. */
+    private void number(OrfToken token, int allowed) {
         SortQueue queue = ordering.current();
-        int sent = 0;
-        while (Integer.compareUnsigned(sent, allowed) < 0 && queues.hasNext()) {
+        while (Integer.compareUnsigned(growth.used(), allowed) < 0 && queues.hasNext()) {
             int seq = token.seq + 1;
             if (!queue.isInRange(seq) || queue.contains(seq)) {
                 break;
             }
             MessageBuffer message = queues.next();
             queue.put(seq, message);
-            outbox.sendNew(message, seq);
+            numbered.add(message);
+            growth.count(message.length);
             losses.onPacket(message.length);
             token.seq = seq;
             ring.highSeqReceived = seq;
-            sent++;
         }
-        if (sent > 0 && ring.state == TotemState.RECOVERY) {
+        if (!numbered.isEmpty() && ring.state == TotemState.RECOVERY) {
             timers.startTokenRetransmit();
         }
         ordering.advanceAru();
-        return sent;
+    }
+
+    /** How many packets follow the token, which meanwhile goes on (spec 20 §12.3). */
+    private int afterToken() {
+        // who asks at the first visit would ask for each of them
+        boolean accelerates = kin.isWholeRing() && ring.parameters.get(MISS_COUNT_CONST) >= VISITS_OF_A_ROTATION;
+        long most = accelerates ? Integer.toUnsignedLong(ring.parameters.get(ACCELERATED_MESSAGES)) : 0;
+        return (int) Math.min(most, numbered.size() / 2);
+    }
+
+    private void sendNumbered(OrfToken token, int keptBack) {
+        while (numbered.size() > keptBack) {
+            int seq = token.seq + 1 - numbered.size();
+            outbox.sendNew(numbered.remove(), seq);
+        }
     }
 
     // ------------------------------------------------------------------- aru
@@ -280,6 +366,7 @@ final class TokenVisit {
         if (forward) {
             outbox.sendStoredToken();
         }
+        sendNumbered(token, 0);
         timers.startTokenLoss();
         timers.startTokenRetransmit();
         if (ring.isRepresentative() && ring.tokenHeld) {

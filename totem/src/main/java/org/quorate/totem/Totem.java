@@ -48,6 +48,7 @@ public final class Totem implements OrderedSender {
     private final PauseDetector pauses;
     private final Outbox outbox;
     private final LossGauge losses;
+    private final Kin kin;
     private final TokenWatch watch;
     private final FailedMerges failedMerges;
     private final Membership membership;
@@ -92,6 +93,7 @@ public final class Totem implements OrderedSender {
         pauses = new PauseDetector(ring, timers);
         outbox = new Outbox(ring, below, loopback, stats);
         losses = new LossGauge(below);
+        kin = new Kin(ring, below);
         watch = new TokenWatch(ring, timers, below, outbox, losses);
         outbox.afterToken(watch::onSent);
         failedMerges = new FailedMerges(ring, ringTimers, this.log);
@@ -131,6 +133,8 @@ public final class Totem implements OrderedSender {
                 above,
                 watch,
                 losses,
+                kin,
+                timers,
                 new RetransmitLines(timers, below, this.log));
         this.log.debug("waiting_trans_ack changed to %d", 1);
         this.log.parameters(parameters, Packing.effectiveMtu(parameters.get(NETMTU)), true);
@@ -221,7 +225,9 @@ public final class Totem implements OrderedSender {
         }
         requestToken();
         boolean taken = packing.send(group, header, payload, offset, length);
-        if (!taken) {
+        if (taken) {
+            visit.onMessage();
+        } else {
             log.debug("queue full");
         }
         return taken;
@@ -541,6 +547,7 @@ public final class Totem implements OrderedSender {
             stats.rxMsgDropped++;
             return;
         }
+        kin.onJoin(join);
         if (pauses.isStaleInput() && !join.isLeave()) {
             long pauseMs = pauses.takePauseMs();
             if (pauseMs > 0) {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
@@ -35,6 +36,10 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
     boolean synchronizeByMessages;
     final List<String> log = new ArrayList<>();
     final List<Delivery> deliveries = new ArrayList<>();
+    /** Without one it is as corosync. */
+    @Nullable
+    LossRepair repair;
+
     Level logLevel = Level.DEBUG;
     DeliveryHook hook = delivery -> {};
 
@@ -224,6 +229,11 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         byte[] packet = Arrays.copyOfRange(buffer, offset, offset + length);
         cluster.record(id, "> * " + Dump.of(packet));
         cluster.multicast(id, packet);
+    }
+
+    @Override
+    public @Nullable LossRepair repair() {
+        return repair;
     }
 
     @Override

@@ -13,6 +13,9 @@ public final class TotemKeys {
     /** A collection of garbage or a burst of loss can last a good part of this. */
     private static final int MIN_SILENCE_MS = 500;
 
+    /** A third of the shortest token timeout. */
+    private static final int MAX_LINGER_MS = 10;
+
     // ---- what only a start reads
 
     public static final Key VERSION =
@@ -248,6 +251,26 @@ public final class TotemKeys {
             .means(
                     "Quorate's own, with knet: a node that answers on no link for so long is given up; 0: after token + consensus");
 
+    public static final Key WINDOW_GROWTH = TOTEM.u32("window_growth")
+            .unit("packets")
+            .byDefault(8)
+            .zeroIsDefault()
+            .means(
+                    "Quorate's own, among its nodes on knet: so many small packets at most count as one of the window; 1: each counts");
+
+    public static final Key ACCELERATED_MESSAGES = TOTEM.u32("accelerated_messages")
+            .unit("packets")
+            .byDefault(8)
+            .means(
+                    "Quorate's own, among its nodes on knet: so many at most, and half of a visit's, are sent after the token");
+
+    public static final Key TOKEN_LINGER_MS = TOTEM.millis("token_linger")
+            .byDefault(3)
+            .range("0 to " + MAX_LINGER_MS)
+            .check(TotemKeys::checkLinger)
+            .means(
+                    "Quorate's own, among its nodes on knet: the only sender keeps the token for its next messages so long at most");
+
     static {
         TOTEM.u32("nodeid").means("no effect; ids are in the node list");
         TOTEM.text("cluster_uuid").means("no effect; pcs writes it");
@@ -286,6 +309,13 @@ public final class TotemKeys {
         return percent <= 100
                 ? null
                 : "The token warning parameter (" + (int) percent + "%) must be between 0 (disabled) and 100.";
+    }
+
+    private static @Nullable String checkLinger(long ms, KeyValues unused) {
+        return ms <= MAX_LINGER_MS
+                ? null
+                : "The token_linger parameter (" + ms + " ms) may not be greater than (" + MAX_LINGER_MS
+                        + " ms): the other nodes would take the token for lost.";
     }
 
     private static @Nullable String checkSilence(long ms, KeyValues unused) {

@@ -1,17 +1,21 @@
 package org.quorate.simulation.invariant;
 
+import static org.quorate.config.key.TotemKeys.FAST_RECOVERY;
 import static org.quorate.config.key.TotemKeys.MAX_MESSAGES;
+import static org.quorate.config.key.TotemKeys.WINDOW_GROWTH;
 import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.config.TotemParameters;
 import org.quorate.totem.wire.OrfToken;
 
 /**
  * Flow control (Totem, section 4.2; spec 20 §5.2.1): one visit of the token sends at most {@code max_messages} packets, new and
- * again, and the token never counts more than {@code window_size} in a rotation.
+ * again, and the token never counts more than {@code window_size} in a rotation. With {@code fast_recovery} it may send
+ * {@code window_growth} times as many, but no more bytes, and some of them after the token.
  */
 final class FlowControlBounds extends Invariant {
     private static final class Visit {
@@ -21,30 +25,58 @@ final class FlowControlBounds extends Invariant {
         private RingId ringOfPackets = RingId.NONE;
 
         private int sent;
+        private long bytes;
+
+        /** Of the packets that this process numbered. */
+        private @Nullable Integer highestOwn;
+
+        /** What the token covered when it left; null if a packet of the next visit was seen since. */
+        private @Nullable Integer covered;
+
+        private void begin() {
+            sent = 0;
+            bytes = 0;
+            covered = null;
+        }
     }
+
+    private static final int FULL_PACKET_BYTES = 65536;
 
     private final Map<Processor, Visit> visits = new HashMap<>();
 
     @Override
     void onPacketSent(Processor process, Packet packet) {
-        count(process, packet.ring());
+        count(process, packet);
     }
 
     @Override
     void onRecoveryPacketSent(Processor process, Packet packet, Packet inner) {
-        count(process, packet.ring());
+        count(process, packet);
     }
 
-    private void count(Processor process, RingId ring) {
+    private void count(Processor process, Packet packet) {
         Visit visit = visits.computeIfAbsent(process, key -> new Visit());
-        if (!visit.ringOfPackets.equals(ring)) {
-            visit.ringOfPackets = ring;
-            visit.sent = 0;
+        if (!visit.ringOfPackets.equals(packet.ring())) {
+            visit.ringOfPackets = packet.ring();
+            visit.highestOwn = null;
+            visit.begin();
+        }
+        boolean isNew = packet.originator() == process.node().nodeId()
+                && (visit.highestOwn == null || packet.seq() - visit.highestOwn > 0);
+        if (isNew) {
+            visit.highestOwn = packet.seq();
+        }
+        if (visit.covered != null && !(isNew && packet.seq() - visit.covered <= 0)) {
+            visit.begin();
         }
         visit.sent++;
-        int most = process.node().node().configuration().totem().get(MAX_MESSAGES);
-        if (visit.sent > most) {
-            violated(process + " sends " + visit.sent + " packets in one visit of the token; max_messages is " + most);
+        visit.bytes += packet.length();
+        TotemParameters parameters = process.node().node().configuration().totem();
+        int most = parameters.get(MAX_MESSAGES);
+        int growth = parameters.isOn(FAST_RECOVERY) ? parameters.get(WINDOW_GROWTH) : 1;
+        if (visit.sent > (long) most * growth || visit.bytes > (long) most * FULL_PACKET_BYTES) {
+            violated(process + " sends " + visit.sent + " packets of " + visit.bytes
+                    + " bytes in one visit of the token; max_messages is " + most);
         }
     }
 
@@ -56,7 +88,10 @@ final class FlowControlBounds extends Invariant {
         }
         visit.lastToken = token.tokenSeq;
         visit.ring = ring;
-        visit.sent = 0;
+        if (visit.covered != null) {
+            visit.begin();
+        }
+        visit.covered = token.seq;
         TotemParameters parameters = process.node().node().configuration().totem();
         if (Integer.compareUnsigned(token.fcc, parameters.get(WINDOW_SIZE)) > 0) {
             violated(process + " passes a token of ring " + ring + " that counts " + Integer.toUnsignedString(token.fcc)

@@ -10,7 +10,7 @@ import org.quorate.base.wire.Endian;
  *  0 u16 magic          0xC070 in the sender's byte order
  *  2 u8  version        3
  *  3 u8  type
- *  4 u8  encapsulated   mcast only
+ *  4 u8  encapsulated   of an mcast; in a join see MembJoin.OF_QUORATE
  *  5 u32 nodeid         sender; 0 in a leave message
  *  9 u32 target_nodeid  destination with knet; garbage elsewhere, never interpreted
  * </pre>

@@ -20,6 +20,9 @@ public final class MembJoin {
     /** Ring sequences at or above this come from a broken or hostile node: the next ones would wrap. */
     public static final long RING_SEQ_LIMIT = 1L << 62;
 
+    /** In the header's {@code encapsulated}, which is 0 in corosync's joins. */
+    public static final int OF_QUORATE = 'Q';
+
     private static final int SYSTEM_FROM_AT = 13;
     private static final int PROC_COUNT_AT = 17;
     private static final int FAILED_COUNT_AT = 21;
