@@ -27,6 +27,9 @@ final class LinkSocket implements AutoCloseable {
     /** Errors read per wake-up, for the same reason. */
     private static final int MAX_ERRORS = 64;
 
+    /** More is not collected: peers can decrypt it while this node encrypts the rest of its visit. */
+    private static final int EARLY_FLUSH_BYTES = 256 * 1024;
+
     private final int link;
     private final int slot;
     private final SocketsOfLink sockets;
@@ -36,6 +39,7 @@ final class LinkSocket implements AutoCloseable {
     private final LinkErrors errors;
     private final SocketErrorQueue errorQueue;
     private PeerAddresses peers;
+    private int collectedBytes;
     private boolean waitsForRoom;
     private boolean closed;
 
@@ -103,11 +107,16 @@ final class LinkSocket implements AutoCloseable {
                 errors.sendFailed(link, hostId, SendError.NO_ROOM, 0, 1);
             }
         }
+        collectedBytes += length;
+        if (collectedBytes >= EARLY_FLUSH_BYTES) {
+            flush();
+        }
         return true;
     }
 
     /** Sends what waits; what the kernel does not take now leaves when the socket is writable. */
     void flush() throws PosixException {
+        collectedBytes = 0;
         if (batch.isEmpty()) {
             return;
         }
