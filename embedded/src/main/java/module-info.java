@@ -3,6 +3,7 @@ module org.quorate.embedded {
     requires transitive org.quorate.client;
     requires org.quorate.runtime;
     requires org.slf4j;
+    requires static java.management;
     requires static transitive org.jspecify;
 
     exports org.quorate.embedded;

@@ -83,6 +83,7 @@ final class NodeThread {
                     directory, accepted.configuration().cluster().localNodeId());
             NodeThread made = make(accepted, machine, file, state, state.load(), limits, resources);
             Thread.ofPlatform().name("quorate-node").daemon().start(made::run);
+            CompilerDirective.add();
             done = true;
             return made;
         } finally {
