@@ -23,9 +23,6 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
     <!-- the data base of clusterfs -->
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
-    <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse-api</artifactId></dependency>
-    <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse-linux-amd64</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.cryptomator</groupId><artifactId>jfuse-linux-aarch64</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

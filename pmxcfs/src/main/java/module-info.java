@@ -6,7 +6,6 @@ module org.quorate.pmxcfs {
     requires org.quorate.config;
     requires org.quorate.client;
     requires org.quorate.ipc;
-    requires org.cryptomator.jfuse.api;
     // the data base of clusterfs
     requires org.xerial.sqlitejdbc;
     requires static transitive org.jspecify;

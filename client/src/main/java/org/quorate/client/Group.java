@@ -30,6 +30,15 @@ public interface Group extends AutoCloseable {
     void send(byte[] content);
 
     /**
+     * As {@link #send}, if the node takes the message at once and in one piece.
+     *
+     * @return whether it was sent; if not, nothing of it was
+     */
+    default boolean trySend(byte[] content) {
+        return false;
+    }
+
+    /**
      * Leaves the group; the listener is told all that comes before, unless it is the one who calls. Closing again does nothing. Whatever is
      * thrown, the connection ends, and with it the membership.
      *

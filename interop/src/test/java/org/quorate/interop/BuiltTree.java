@@ -70,7 +70,7 @@ final class BuiltTree {
                 .map(entry -> Path.of(entry).toAbsolutePath().normalize())
                 .filter(entry -> entry.startsWith(SOURCES)
                         ? isModule(entry)
-                        : entry.getFileName().toString().matches("(slf4j-api|sqlite-jdbc|jfuse)-.*"))
+                        : entry.getFileName().toString().matches("(slf4j-api|sqlite-jdbc)-.*"))
                 .toArray(Path[]::new));
     }
 

@@ -49,6 +49,11 @@ class ClusterFileSystemTest extends InteropTest {
                 writesAreSeenEverywhere(files);
                 statusIsKnownEverywhere(files);
                 aKilledProcessKeepsWhatWasAcknowledged(files);
+                ReadOrder.check(files, () -> {
+                    files.getLast().kill();
+                    files.getLast().start(CONF);
+                    awaitWritable(files.getLast(), files);
+                });
                 aRestoredTreeIsTakenByAll(files);
                 aLockIsTakenOnce(files);
                 aNewConfigurationComesToTheMachines(files);

@@ -54,7 +54,6 @@ class ThreeMachinesTest extends MachineStory {
     void theOriginalsWayIsAsRecorded() throws IOException {
         List<RecordedCommand> create = RecordedCommand.of("live-create.txt");
         assertInTheManual(one.output(create.getFirst().line()));
-        // for a second the kernel shows the modes that somebody has seen before there was quorum
         one.await("! find /etc/pve ! -name '.*' ! -perm -u+w | grep .");
         String compared =
                 "pvecm (status|nodes|addnode|delnode|qdevice remove).*|pvecm create \\w+|cmp .*|find .*|openssl x509 .*|cat .*(corosync.conf|known_hosts|cron)";

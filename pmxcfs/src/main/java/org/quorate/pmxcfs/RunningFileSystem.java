@@ -244,7 +244,7 @@ final class RunningFileSystem implements AutoCloseable {
         CorosyncConnection connection = new CorosyncConnection(
                 () -> new ConnectedCluster(engine, connecting),
                 writing,
-                thread::execute,
+                thread::takeTurnOrWait,
                 pid,
                 options.majorityWrites(),
                 new HomeCluster(options.stateDirectory().resolve("cluster"), isNew, sync::content, log),

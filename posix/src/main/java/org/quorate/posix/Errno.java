@@ -53,6 +53,7 @@ public final class Errno {
     public static final int ECONNREFUSED = 111;
     public static final int EHOSTDOWN = 112;
     public static final int EHOSTUNREACH = 113;
+    public static final int ESTALE = 116;
 
     // The _np functions do not translate: the virtual machine sets the locale, the original programs do not.
     private static final Optional<MethodHandle> DESCRIPTION = Libc.optional("strerrordesc_np", ADDRESS, JAVA_INT);

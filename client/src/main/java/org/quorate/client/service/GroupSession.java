@@ -254,6 +254,15 @@ final class GroupSession implements Group, ServiceListener {
         }
     }
 
+    @Override
+    public boolean trySend(byte[] content) {
+        if (closed) {
+            throw new ClusterException("group '" + name + "' has been left");
+        }
+        return content.length <= session.bufferBytes() - HEAD_BYTES
+                && session.trySend("sending to group '" + name + "'", CpgData.Multicast.encode(AGREED, content));
+    }
+
     private void sendInParts(byte[] content, int most) {
         sendingParts.lock();
         try {

@@ -336,6 +336,22 @@ final class ServiceSession implements AutoCloseable {
         });
     }
 
+    /** Sends a multicast unless senders are held back, or another thread is in a call; returns whether it did. */
+    boolean trySend(String what, byte[] message) {
+        if (!calls.tryLock()) {
+            return false;
+        }
+        try {
+            int result = current(what).send(message, message.length);
+            if (result != 0 && result != -Errno.EAGAIN) {
+                throw lost(what, -result);
+            }
+            return result == 0;
+        } finally {
+            calls.unlock();
+        }
+    }
+
     private void sendHere(String what, byte[] message) {
         long pause = FIRST_PAUSE_NANOS;
         while (true) {

@@ -102,6 +102,11 @@ public final class ClusterWriting implements Writing {
     }
 
     @Override
+    public boolean onlySends() {
+        return true;
+    }
+
+    @Override
     public void change(Operation operation, Consumer<Result> caller) {
         switch (admission.decide(operation, quorate)) {
             case Admission.Answer(Result result) -> caller.accept(result);

@@ -10,6 +10,11 @@ public interface Writing {
     /** Whether the tree may be changed. */
     boolean isQuorate();
 
+    /** Whether {@link #change} and {@link #append} only send, and leave the tree and its disk alone. */
+    default boolean onlySends() {
+        return false;
+    }
+
     /**
      * Changes the tree.
      *

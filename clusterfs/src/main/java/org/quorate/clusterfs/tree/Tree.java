@@ -149,6 +149,11 @@ public final class Tree {
         return !state.hasFailedForGood() && state.hasMemoryFor(bytes);
     }
 
+    /** Has the watcher told of each change before it can be seen, in the place of the one before. */
+    public void watch(TreeWatcher watcher) {
+        state.watch(watcher);
+    }
+
     /** What the path leads to, or null. Paths through files lead nowhere. */
     public @Nullable Entry find(TreePath path) {
         return state.table().find(path);

@@ -16,6 +16,7 @@ final class TreeState {
     final LockTable locks;
     private final TreeStore store;
     private EntryTable table;
+    private TreeWatcher watcher = TreeWatcher.NONE;
     private long mostMemory = Long.MAX_VALUE;
     /** For good: the tree is not what it should be. */
     private boolean failed;
@@ -109,12 +110,25 @@ final class TreeState {
             failToStore(e);
             return false;
         }
+        deleted.forEach(this::announce);
+        written.forEach(entry -> announce(entry.inode()));
         deleted.forEach(table::remove);
         written.forEach(table::put);
         if (root != null) {
             table.setRoot(root);
         }
         return true;
+    }
+
+    void watch(TreeWatcher next) {
+        watcher = next;
+    }
+
+    private void announce(long inode) {
+        Entry before = table.byInode(inode);
+        if (before != null) {
+            watcher.changing(before);
+        }
     }
 
     void fail(@Nullable String reason) {
@@ -132,6 +146,7 @@ final class TreeState {
         try {
             EntryTable next = update.apply(wanted);
             store.commit(update.change());
+            watcher.changingAll();
             table = next;
         } catch (DamagedTreeException e) {
             fail(e.getMessage());

@@ -43,7 +43,7 @@ public final class RingEngine {
         }
     }
 
-    /** Whether it runs without quorum. The mount says so too, but up to a second later: the kernel keeps modes for that long. */
+    /** Whether it runs without quorum. The mount says so too, but only when the file system has heard of it. */
     public static boolean lacksQuorum() throws Refusal {
         return isRunning() && !ask(cluster -> cluster.quorum().quorate());
     }

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
 import org.quorate.client.Cluster;
@@ -17,14 +18,17 @@ import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
 
 /**
- * One stay in one group, from a join to its end. What is to be sent is sent by a thread of its own, in order: the owner's thread must
- * not wait for a ring that is forming.
+ * One stay in one group, from a join to its end. What the engine does not take at once is sent by a thread of its own, in order: the
+ * owner of the tree must not wait for a ring that is forming.
  *
  * <p>What waits to be sent is at most one message for each caller that waits, and the tree once for an exchange.
  */
 final class GroupMembership implements GroupListener {
     /** Ends the sender: no message is empty. */
     private static final byte[] END = {};
+
+    /** Far fewer than fill the socket to an engine that is stopped, which would hold the caller up. */
+    private static final int MOST_SENT_AT_ONCE = 32;
 
     /** What happens in the group, told in its order by a thread of the group's own. */
     interface Events {
@@ -40,7 +44,13 @@ final class GroupMembership implements GroupListener {
     private final Events events;
     private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
     private final Thread sender;
-    private org.quorate.client.@Nullable Group joined;
+    private volatile org.quorate.client.@Nullable Group joined;
+
+    /** Messages that the sender has not got rid of. */
+    private final AtomicInteger unsent = new AtomicInteger();
+
+    /** Own messages that have not come back. */
+    private final AtomicInteger underWay = new AtomicInteger();
 
     GroupMembership(Group group, Events events) {
         this.group = group;
@@ -65,7 +75,20 @@ final class GroupMembership implements GroupListener {
 
     /** Has a message sent. */
     void enqueue(byte[] message) {
-        outgoing.add(message);
+        if (underWay.incrementAndGet() > MOST_SENT_AT_ONCE || unsent.get() > 0 || !isTakenAtOnce(message)) {
+            unsent.incrementAndGet();
+            outgoing.add(message);
+        }
+    }
+
+    private boolean isTakenAtOnce(byte[] message) {
+        org.quorate.client.Group to = joined;
+        try {
+            return to != null && to.trySend(message);
+        } catch (ClusterException over) {
+            // The sender meets the same, and may tell the owner of it.
+            return false;
+        }
     }
 
     private void send() {
@@ -73,6 +96,7 @@ final class GroupMembership implements GroupListener {
         try {
             for (byte[] message = outgoing.take(); message.length > 0 && to != null; message = outgoing.take()) {
                 sendWhole(to, message);
+                unsent.decrementAndGet();
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -97,6 +121,8 @@ final class GroupMembership implements GroupListener {
 
     /** Leaves; that shows as a change of the members, unless the connection is lost. */
     void leave() {
+        // nothing is sent from now on
+        unsent.incrementAndGet();
         outgoing.add(END);
         org.quorate.client.Group left = joined;
         if (left != null) {
@@ -110,6 +136,10 @@ final class GroupMembership implements GroupListener {
 
     @Override
     public void onMessage(GroupMessage message) {
+        org.quorate.client.Group from = joined;
+        if (from != null && message.sender().equals(from.self())) {
+            underWay.decrementAndGet();
+        }
         events.delivered(this, process(message.sender()), message.content());
     }
 

@@ -26,6 +26,11 @@ public record Attributes(int mode, int links, long size, long blocks, long secon
         return (mode & TYPE) == DIRECTORY;
     }
 
+    /** The same of a file that is open and has no name any more. */
+    public Attributes unlinked() {
+        return new Attributes(mode, 0, size, blocks, seconds);
+    }
+
     static Attributes ofMountRoot() {
         return new Attributes(DIRECTORY | Permissions.mountRootMode(), 2, 0, 0, 0);
     }

@@ -1,13 +1,14 @@
 package org.quorate.pmxcfs.files;
 
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.clusterfs.tree.TreeWatcher;
 
-/** The file system as any thread may use it; all calls wait. */
+/** The file system as any thread may use it; calls wait unless they say otherwise. */
 public interface FileService {
     /** What the thread that owns everything shows to a question. Not to be kept when the question is answered. */
     interface View {
@@ -37,14 +38,30 @@ public interface FileService {
      *
      * @throws ServiceStoppedException if the thread that owns the tree has ended
      */
-    Result change(Operation operation);
+    Result await(Intent intent);
+
+    /** As {@link #await}. */
+    default Result change(Operation operation) {
+        return await(Intent.to(operation));
+    }
 
     /**
-     * Writes behind the end that the file has when this change gets its place among all changes; returns as {@link #change}.
+     * Runs a task that has the tree for itself, and whose questions are answered at once. Never waits: if the tree is free the task runs
+     * in the calling thread, which nobody may interrupt, else later. One thread's tasks keep their order.
      *
-     * @param data not to be changed afterwards
+     * @throws ServiceStoppedException if the thread that owns the tree has ended
      */
-    Result append(TreePath path, byte[] data);
+    void takeTurn(Runnable task);
+
+    /**
+     * Begins a change from within {@link #takeTurn}, without waiting for a disk or for the watcher.
+     *
+     * @param caller told the result while it has the tree for itself; its next change must be in a turn of its own
+     */
+    void begin(Intent intent, Consumer<Result> caller);
+
+    /** From within {@link #takeTurn}: has the watcher told before entries change, and when quorum has changed the modes of all. */
+    void watch(TreeWatcher watcher);
 
     /**
      * Has all changes that are done on the disk of this node; may take a while.

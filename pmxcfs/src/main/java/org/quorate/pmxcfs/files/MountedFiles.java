@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.FileName;
@@ -75,6 +76,11 @@ public final class MountedFiles {
         this.generated = GeneratedFile.all(debug);
     }
 
+    /** Where intents are carried out. */
+    public FileService service() {
+        return service;
+    }
+
     /** Of all files. */
     public Owner owner() {
         return owner;
@@ -95,7 +101,8 @@ public final class MountedFiles {
         return links.containsKey(first) || generated.containsKey(first);
     }
 
-    boolean isGenerated(TreePath path) {
+    /** Whether the text of this file is made when it is looked at. */
+    public boolean isGenerated(TreePath path) {
         return generated.containsKey(text(path));
     }
 
@@ -124,6 +131,11 @@ public final class MountedFiles {
                 service.ask(view -> Optional.ofNullable(view.tree().find(path))
                         .map(entry -> Attributes.ofEntry(path, entry, view.quorate())));
         return shown.orElse(null);
+    }
+
+    /** What stat(2) shows of an entry that was at this path. */
+    public Attributes attributes(TreePath path, Entry entry) {
+        return service.ask(view -> Attributes.ofEntry(path, entry, view.quorate()));
     }
 
     private byte[] refresh(String name, GeneratedFile file) {
@@ -160,12 +172,12 @@ public final class MountedFiles {
         return names;
     }
 
-    /** The answer to open(2): whether anything is there. The text of a generated file stays that of the last look at it. */
-    public Result open(TreePath path) {
-        if (generated.containsKey(text(path))) {
-            return Result.OK;
-        }
-        return attributes(path) == null ? Result.refused(Errno.ENOENT) : Result.OK;
+    /** What the tree has at a path that nothing hides; null for the mount itself. */
+    public @Nullable Entry entry(TreePath path) {
+        return isImmovable(path)
+                ? null
+                : service.ask(view -> Optional.ofNullable(view.tree().find(path)))
+                        .orElse(null);
     }
 
     /** Up to {@code count} bytes from an offset on, empty behind the end; null if no file is there. */
@@ -189,13 +201,13 @@ public final class MountedFiles {
     }
 
     /** Writes into a file. */
-    public Result write(TreePath path, long offset, byte[] data) {
+    public Intent write(TreePath path, long offset, byte[] data) {
         if (isFixed(path)) {
-            return writeFixed(path, offset, data);
+            return (writing, caller) -> caller.accept(writeFixed(path, offset, data));
         }
         return offset > LARGEST_OFFSET
-                ? refusedByLimit()
-                : service.change(new Operation.Write(path, (int) offset, data, false));
+                ? MountedFiles::refuseByLimit
+                : Intent.to(new Operation.Write(path, (int) offset, data, false));
     }
 
     /**
@@ -203,14 +215,13 @@ public final class MountedFiles {
      *
      * @param offset where the caller takes the end to be; counts for generated files
      */
-    public Result append(TreePath path, long offset, byte[] data) {
-        return isFixed(path) ? writeFixed(path, offset, data) : service.append(path, data);
+    public Intent append(TreePath path, long offset, byte[] data) {
+        return isFixed(path) ? write(path, offset, data) : (writing, caller) -> writing.append(path, data, caller);
     }
 
     /** Without quorum nothing is looked at before that is said. */
-    private Result refusedByLimit() {
-        boolean quorate = service.ask(FileService.View::quorate);
-        return Result.refused(quorate ? Errno.EFBIG : Errno.EACCES);
+    private static void refuseByLimit(Writing writing, Consumer<Result> caller) {
+        caller.accept(Result.refused(writing.isQuorate() ? Errno.EFBIG : Errno.EACCES));
     }
 
     private Result writeFixed(TreePath path, long offset, byte[] data) {
@@ -226,43 +237,52 @@ public final class MountedFiles {
     }
 
     /** Sets a file's size. */
-    public Result truncate(TreePath path, long size) {
+    public Intent truncate(TreePath path, long size) {
         if (text(path).equals(GeneratedFile.DEBUG)) {
-            return Result.OK;
+            return Intent.answered(Result.OK);
         }
         if (isFixed(path)) {
-            return Result.refused(generated.containsKey(text(path)) ? Errno.EIO : Errno.EACCES);
+            return Intent.refused(generated.containsKey(text(path)) ? Errno.EIO : Errno.EACCES);
         }
-        return size > LARGEST_OFFSET ? refusedByLimit() : service.change(Operation.Write.truncateTo(path, (int) size));
+        return size > LARGEST_OFFSET
+                ? MountedFiles::refuseByLimit
+                : Intent.to(Operation.Write.truncateTo(path, (int) size));
     }
 
     /** Makes an empty file. */
-    public Result create(TreePath path) {
-        return movable(() -> service.change(new Operation.Create(path)), path);
+    public Intent create(TreePath path) {
+        return movable(new Operation.Create(path));
     }
 
     /** Makes a directory; below {@code priv/lock}, takes a lock. */
-    public Result makeDirectory(TreePath path) {
-        return movable(() -> service.change(new Operation.MakeDirectory(path)), path);
+    public Intent makeDirectory(TreePath path) {
+        return movable(new Operation.MakeDirectory(path));
     }
 
     /** Removes a file or an empty directory. */
-    public Result remove(TreePath path) {
-        return movable(() -> service.change(new Operation.Delete(path)), path);
+    public Intent remove(TreePath path) {
+        return movable(new Operation.Delete(path));
     }
 
-    /** Moves a file or an empty directory. */
-    public Result rename(TreePath from, TreePath to) {
-        Result result = movable(() -> service.change(new Operation.Rename(from, to)), from, to);
-        if (result.isOk() && to.equals(COROSYNC_CONF)) {
+    /** Moves a file or an empty directory. Its caller is to be held up by {@link #awaitEffect} afterwards. */
+    public Intent rename(TreePath from, TreePath to) {
+        return isImmovable(to) ? Intent.refused(Errno.EACCES) : movable(new Operation.Rename(from, to));
+    }
+
+    /** Whether {@link #awaitEffect} has something to wait for. */
+    public static boolean takesEffectLater(TreePath to) {
+        return to.equals(COROSYNC_CONF);
+    }
+
+    /** Waits until a file that was renamed to this path is in force; a bounded time. */
+    public void awaitEffect(TreePath to) {
+        if (takesEffectLater(to)) {
             engine.run();
         }
-        return result;
     }
 
-    private Result movable(Supplier<Result> operation, TreePath... paths) {
-        boolean immovable = Arrays.stream(paths).anyMatch(this::isImmovable);
-        return immovable ? Result.refused(Errno.EACCES) : operation.get();
+    private Intent movable(Operation operation) {
+        return isImmovable(operation.path()) ? Intent.refused(Errno.EACCES) : Intent.to(operation);
     }
 
     /**
@@ -270,8 +290,8 @@ public final class MountedFiles {
      *
      * @param seconds since 1970, of which 32 bits count
      */
-    public Result setTime(TreePath path, long seconds) {
-        return movable(() -> service.change(new Operation.SetMtime(path, (int) seconds)), path);
+    public Intent setTime(TreePath path, long seconds) {
+        return movable(new Operation.SetMtime(path, (int) seconds));
     }
 
     /**

@@ -76,7 +76,7 @@ public final class ResolvedFiles {
         return switch (paths.walk(path, false)) {
             case Lost(Errno errno) -> Result.refused(errno);
             case Place place when place.there() != null -> Result.refused(Errno.EEXIST);
-            case Place place -> files.makeDirectory(place.path());
+            case Place place -> service.await(files.makeDirectory(place.path()));
         };
     }
 
@@ -88,7 +88,7 @@ public final class ResolvedFiles {
             when place.isDots() -> Result.refused(place.last().equals(".") ? Errno.EINVAL : Errno.ENOTEMPTY);
             case Place place when place.there() == null -> Result.refused(Errno.ENOENT);
             case Place place when place.isToBeDirectory() && !place.isDirectory() -> Result.refused(Errno.ENOTDIR);
-            case Place place -> files.remove(place.path());
+            case Place place -> service.await(files.remove(place.path()));
         };
     }
 
@@ -126,7 +126,11 @@ public final class ResolvedFiles {
         if (target.there() != null && target.isDirectory() != source.isDirectory()) {
             return Result.refused(source.isDirectory() ? Errno.ENOTDIR : Errno.EISDIR);
         }
-        return files.rename(source.path(), target.path());
+        Result result = service.await(files.rename(source.path(), target.path()));
+        if (result.isOk()) {
+            files.awaitEffect(target.path());
+        }
+        return result;
     }
 
     private static boolean isBelow(TreePath path, TreePath directory) {
@@ -145,7 +149,7 @@ public final class ResolvedFiles {
             case Lost(Errno errno) -> Result.refused(errno);
             case Place place when place.there() == null -> Result.refused(Errno.ENOENT);
             case Place place when place.isToBeDirectory() && !place.isDirectory() -> Result.refused(Errno.ENOTDIR);
-            case Place place -> files.setTime(place.path(), seconds);
+            case Place place -> service.await(files.setTime(place.path(), seconds));
         };
     }
 
@@ -160,8 +164,8 @@ public final class ResolvedFiles {
     }
 
     private Result overwrite(TreePath generated, byte[] data) {
-        Result truncated = files.truncate(generated, 0);
-        return truncated.isOk() && data.length > 0 ? files.write(generated, 0, data) : truncated;
+        Result truncated = service.await(files.truncate(generated, 0));
+        return truncated.isOk() && data.length > 0 ? service.await(files.write(generated, 0, data)) : truncated;
     }
 
     /** Another file first, then in its place. One that a process has left which ended half way is used again. */

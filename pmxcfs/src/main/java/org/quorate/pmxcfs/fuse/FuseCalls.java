@@ -1,277 +1,138 @@
 package org.quorate.pmxcfs.fuse;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.quorate.pmxcfs.fuse.BytePaths.path;
-
-import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
-import java.util.function.Predicate;
-import org.cryptomator.jfuse.api.Errno;
-import org.cryptomator.jfuse.api.FileInfo;
-import org.cryptomator.jfuse.api.FuseConfig;
-import org.cryptomator.jfuse.api.FuseConnInfo;
-import org.cryptomator.jfuse.api.FuseOperations;
-import org.cryptomator.jfuse.api.Stat;
-import org.cryptomator.jfuse.api.Statvfs;
-import org.cryptomator.jfuse.api.TimeSpec;
-import org.quorate.clusterfs.tree.FileName;
-import org.quorate.clusterfs.tree.Result;
-import org.quorate.clusterfs.tree.TreePath;
-import org.quorate.clusterfs.tree.Usage;
-import org.quorate.pmxcfs.files.Attributes;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
+import org.quorate.posix.Errno;
 
-/**
- * The kernel's calls, in threads of libfuse. Answers are 0, a count, or a negative error number. Nothing may be thrown: it would end
- * the process.
- */
-final class FuseCalls implements FuseOperations {
-    /** As large as the original's: each piece of a write is one message to all nodes. */
-    private static final int LARGEST_WRITE = 128 * 1024;
+/** Sorts the kernel's requests, in the thread that reads them. It never waits: the owner of the tree may be waiting for it. */
+final class FuseCalls {
+    private static final int ASYNC_READ = 1;
+    private static final int BIG_WRITES = 1 << 5;
 
-    /** The kernel truncates in a call of its own, as the original is used. */
-    private static final int ATOMIC_TRUNCATE = FuseConnInfo.FUSE_CAP_ATOMIC_O_TRUNC;
+    /** Each read of cached pages begins with a look at whether the attributes still hold. */
+    private static final int AUTO_INVAL_DATA = 1 << 12;
 
-    private static final int READDIRPLUS = FuseConnInfo.FUSE_CAP_READDIRPLUS | FuseConnInfo.FUSE_CAP_READDIRPLUS_AUTO;
+    private static final int PARALLEL_DIROPS = 1 << 18;
+    private static final int HANDLE_KILLPRIV = 1 << 19;
+    private static final int MAX_PAGES = 1 << 22;
 
-    /** O_APPEND of open(2), on all processors that have jFUSE. */
-    private static final int APPEND = 02000;
+    /** Not ATOMIC_O_TRUNC: the kernel truncates in a call of its own, as the original is used. */
+    private static final int WANTED =
+            ASYNC_READ | BIG_WRITES | AUTO_INVAL_DATA | PARALLEL_DIROPS | HANDLE_KILLPRIV | MAX_PAGES;
 
-    private static final int EIO = org.quorate.clusterfs.tree.Errno.EIO.number();
-    private static final int ENOENT = org.quorate.clusterfs.tree.Errno.ENOENT.number();
-    private static final int EINVAL = org.quorate.clusterfs.tree.Errno.EINVAL.number();
+    /** Linux 5.10. Before, attributes that were on their way could outlive their invalidation. */
+    private static final int TRUSTED_MINOR = 32;
 
     private final MountedFiles files;
-    private final Errno errno;
+    private final Answers answers;
+    private final Executor waiting;
     private final Consumer<String> problems;
+    private final KernelNodes nodes;
+    private final Questions questions;
+    private final Changes changes;
 
-    FuseCalls(MountedFiles files, Errno errno, Consumer<String> problems) {
+    /** @param waiting for what may take long */
+    FuseCalls(MountedFiles files, Answers answers, Executor waiting, Consumer<String> problems) {
         this.files = files;
-        this.errno = errno;
+        this.answers = answers;
+        this.waiting = waiting;
         this.problems = problems;
+        this.nodes = new KernelNodes(answers);
+        this.questions = new Questions(files, nodes, answers);
+        this.changes = new Changes(files, nodes, questions, answers, waiting);
     }
 
-    @Override
-    public Errno errno() {
-        return errno;
+    void onRequest(Request request) {
+        guarded(request, () -> sort(request));
     }
 
-    @Override
-    public Set<Operation> supportedOperations() {
-        return EnumSet.of(
-                Operation.INIT,
-                Operation.GET_ATTR,
-                Operation.READLINK,
-                Operation.MKDIR,
-                Operation.RMDIR,
-                Operation.UNLINK,
-                Operation.RENAME,
-                Operation.OPEN,
-                Operation.CREATE,
-                Operation.READ,
-                Operation.WRITE,
-                Operation.TRUNCATE,
-                Operation.UTIMENS,
-                Operation.CHMOD,
-                Operation.CHOWN,
-                Operation.FSYNC,
-                Operation.FSYNCDIR,
-                Operation.STATFS);
-    }
-
-    @Override
-    public void init(FuseConnInfo connection, FuseConfig configuration) {
-        connection.setWant(connection.want() & ~(ATOMIC_TRUNCATE | READDIRPLUS));
-        connection.setMaxWrite(LARGEST_WRITE);
-        if (!NativeStructures.useDirectIo(configuration)) {
-            problems.accept("libfuse did not take direct_io: files that other nodes change may show old content");
-        }
-    }
-
-    private int answer(IntSupplier call) {
+    private void guarded(Request request, Runnable work) {
         try {
-            return call.getAsInt();
+            work.run();
         } catch (ServiceStoppedException stopped) {
-            return -EIO;
+            answers.error(request, Errno.EIO);
         } catch (RuntimeException broken) {
             problems.accept("a call of the mount failed: " + broken);
-            return -EIO;
+            answers.error(request, Errno.EIO);
         }
     }
 
-    private static int zeroOrError(Result result) {
-        return result.errno() == null ? 0 : -result.errno().number();
+    private void inTurn(Request request, Runnable work) {
+        files.service().takeTurn(() -> guarded(request, work));
     }
 
-    private static int countOrError(Result result) {
-        return result.errno() == null ? result.count() : -result.errno().number();
+    private void sort(Request request) {
+        switch (request.opcode()) {
+            case Request.INIT -> inTurn(request, () -> initialise(request));
+            case Request.FORGET -> inTurn(request, () -> nodes.forget(request.node(), request.longAt(0)));
+            case Request.BATCH_FORGET -> inTurn(request, () -> forgetAll(request));
+            case Request.STATFS -> inTurn(request, () -> answers.usage(request, files.usage()));
+            case Request.FSYNC, Request.FSYNCDIR ->
+                waiting.execute(() -> guarded(request, () -> answers.result(request, files.sync())));
+            case Request.GETATTR -> attributes(request, nodes.get(request.node()));
+            case Request.READ -> read(request, nodes.get(request.node()));
+            case Request.RELEASE, Request.RELEASEDIR -> release(request, nodes.get(request.node()));
+            case Request.LOOKUP -> ofNode(request, questions::lookUp);
+            case Request.READLINK -> ofNode(request, questions::readLink);
+            case Request.OPEN -> ofNode(request, questions::open);
+            case Request.OPENDIR -> ofNode(request, questions::openDirectory);
+            case Request.READDIR -> ofNode(request, questions::list);
+            case Request.SETATTR -> ofNode(request, changes::setAttributes);
+            case Request.MKNOD -> ofNode(request, changes::makeNode);
+            case Request.MKDIR -> ofNode(request, changes::makeDirectory);
+            case Request.CREATE -> ofNode(request, changes::create);
+            case Request.WRITE -> ofNode(request, changes::write);
+            case Request.UNLINK, Request.RMDIR -> ofNode(request, changes::remove);
+            case Request.RENAME -> ofNode(request, changes::rename);
+            default -> answers.error(request, Errno.ENOSYS);
+        }
     }
 
-    @Override
-    public int getattr(String path, Stat stat, FileInfo file) {
-        return answer(() -> {
-            Attributes attributes = files.attributes(path(path));
-            if (attributes == null) {
-                return -ENOENT;
-            }
-            stat.setMode(attributes.mode());
-            stat.setNLink((short) attributes.links());
-            stat.setUid(files.owner().user());
-            stat.setGid(files.owner().group());
-            stat.setSize(attributes.size());
-            NativeStructures.setBlocks(stat, attributes.blocks());
-            Instant time = Instant.ofEpochSecond(attributes.seconds());
-            stat.aTime().set(time);
-            stat.mTime().set(time);
-            stat.cTime().set(time);
-            return 0;
-        });
+    private void ofNode(Request request, BiConsumer<Request, KernelNode> call) {
+        KernelNode node = nodes.get(request.node());
+        inTurn(request, () -> call.accept(request, node));
     }
 
-    @Override
-    public int readlink(String path, ByteBuffer buffer, long length) {
-        return answer(() -> {
-            String target = files.target(path(path));
-            if (target == null) {
-                return -EINVAL;
-            }
-            byte[] bytes = target.getBytes(UTF_8);
-            int most = (int) Math.min(length - 1, bytes.length);
-            buffer.put(bytes, 0, most).put((byte) 0);
-            return 0;
-        });
+    private void initialise(Request request) {
+        int flags = request.intAt(12) & WANTED;
+        files.service().watch(nodes);
+        if (request.intAt(4) >= TRUSTED_MINOR && (flags & AUTO_INVAL_DATA) != 0) {
+            questions.trustKernel();
+        }
+        answers.initialised(request, request.intAt(8), flags);
     }
 
-    /** The answer to readdir; {@code names} takes each name, and says whether it could. */
-    int list(TreePath path, Predicate<byte[]> names) {
-        return answer(() -> {
-            List<FileName> entries = files.list(path);
-            if (entries == null) {
-                return -ENOENT;
-            }
-            boolean taken = names.test(new byte[] {'.'}) && names.test(new byte[] {'.', '.'});
-            for (FileName name : entries) {
-                taken = taken && names.test(name.bytes());
-            }
-            return taken ? 0 : -EIO;
-        });
+    private void forgetAll(Request request) {
+        for (int i = 0; i < request.intAt(0); i++) {
+            nodes.forget(request.longAt(8 + 16 * i), request.longAt(16 + 16 * i));
+        }
     }
 
-    @Override
-    public int mkdir(String path, int mode) {
-        return answer(() -> zeroOrError(files.makeDirectory(path(path))));
+    private void attributes(Request request, KernelNode node) {
+        if (!node.copy.lendAgain(request)) {
+            inTurn(request, () -> questions.attributes(request, node));
+        }
     }
 
-    @Override
-    public int rmdir(String path) {
-        return answer(() -> zeroOrError(files.remove(path(path))));
+    private void read(Request request, KernelNode node) {
+        if (node.isGenerated || !request.fillsPages()) {
+            inTurn(request, () -> questions.read(request, node));
+        } else if (!node.copy.fill(request)) {
+            inTurn(request, () -> questions.fillPages(node));
+        }
     }
 
-    @Override
-    public int unlink(String path) {
-        return answer(() -> zeroOrError(files.remove(path(path))));
-    }
-
-    @Override
-    public int rename(String from, String to, int flags) {
-        return answer(() -> {
-            if (flags != 0) {
-                return -EINVAL;
-            }
-            return zeroOrError(files.rename(path(from), path(to)));
-        });
-    }
-
-    @Override
-    public int open(String path, FileInfo file) {
-        return answer(() -> zeroOrError(files.open(path(path))));
-    }
-
-    @Override
-    public int create(String path, int mode, FileInfo file) {
-        return answer(() -> zeroOrError(files.create(path(path))));
-    }
-
-    @Override
-    public int read(String path, ByteBuffer buffer, long count, long offset, FileInfo file) {
-        return answer(() -> {
-            byte[] data = files.read(path(path), offset, (int) Math.min(count, buffer.remaining()));
-            if (data == null) {
-                return -ENOENT;
-            }
-            buffer.put(data);
-            return data.length;
-        });
-    }
-
-    @Override
-    public int write(String path, ByteBuffer buffer, long count, long offset, FileInfo file) {
-        return answer(() -> {
-            byte[] data = new byte[(int) count];
-            buffer.get(data);
-            // the kernel's offset is the end that it remembers, which is up to a second old
-            boolean appends = (file.getFlags() & APPEND) != 0;
-            return countOrError(
-                    appends ? files.append(path(path), offset, data) : files.write(path(path), offset, data));
-        });
-    }
-
-    @Override
-    public int truncate(String path, long size, FileInfo file) {
-        return answer(() -> zeroOrError(files.truncate(path(path), size)));
-    }
-
-    @Override
-    public int utimens(String path, TimeSpec access, TimeSpec change, FileInfo file) {
-        return answer(() -> {
-            if (change.isUtimeOmit()) {
-                return 0;
-            }
-            long seconds = change.isUtimeNow()
-                    ? System.currentTimeMillis() / 1000
-                    : change.get().getEpochSecond();
-            return zeroOrError(files.setTime(path(path), seconds));
-        });
-    }
-
-    @Override
-    public int chmod(String path, int mode, FileInfo file) {
-        return answer(() -> zeroOrError(files.changeMode(path(path), mode)));
-    }
-
-    @Override
-    public int chown(String path, int uid, int gid, FileInfo file) {
-        return answer(() -> zeroOrError(files.changeOwner(path(path), uid, gid)));
-    }
-
-    @Override
-    public int fsync(String path, int onlyData, FileInfo file) {
-        return answer(() -> zeroOrError(files.sync()));
-    }
-
-    @Override
-    public int fsyncdir(String path, int onlyData, FileInfo directory) {
-        return answer(() -> zeroOrError(files.sync()));
-    }
-
-    @Override
-    public int statfs(String path, Statvfs statvfs) {
-        return answer(() -> {
-            Usage usage = files.usage();
-            statvfs.setBsize(Usage.BLOCK_SIZE);
-            statvfs.setFrsize(Usage.BLOCK_SIZE);
-            statvfs.setBlocks(Usage.BLOCKS);
-            statvfs.setBfree(usage.freeBlocks());
-            statvfs.setBavail(usage.freeBlocks());
-            statvfs.setNameMax(Usage.LONGEST_NAME);
-            NativeStructures.setFiles(statvfs, Usage.ENTRIES, usage.freeEntries());
-            return 0;
+    private void release(Request request, KernelNode node) {
+        if ((request.handle() & Questions.CACHED) != 0) {
+            node.copy.readerLeft();
+        }
+        answers.error(request, 0);
+        inTurn(request, () -> {
+            questions.release(request, node);
+            changes.removeIfHidden(node);
         });
     }
 }

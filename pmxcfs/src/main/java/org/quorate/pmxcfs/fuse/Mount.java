@@ -2,31 +2,23 @@ package org.quorate.pmxcfs.fuse;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.cryptomator.jfuse.api.Fuse;
-import org.cryptomator.jfuse.api.FuseBuilder;
-import org.cryptomator.jfuse.api.FuseMountFailedException;
-import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.Owner;
+import org.quorate.posix.Errno;
+import org.quorate.posix.file.FuseDevice;
 import org.quorate.posix.file.Unmounting;
 import org.quorate.posix.process.Accounts;
 
 /** A directory at which the file system is mounted. */
 public final class Mount implements AutoCloseable {
-    private static final int CALL_EVERY_MILLIS = 10;
-
     /** Of what is hidden. */
     private static final int NAMES_SHOWN = 8;
 
@@ -45,12 +37,12 @@ public final class Mount implements AutoCloseable {
             "/usr/lib/libfuse3.so.4");
 
     private final Path directory;
-    private final Fuse fuse;
+    private final FuseSession session;
     private final LogSink log;
 
-    private Mount(Path directory, Fuse fuse, LogSink log) {
+    private Mount(Path directory, FuseSession session, LogSink log) {
         this.directory = directory;
-        this.fuse = fuse;
+        this.session = session;
         this.log = log;
     }
 
@@ -100,21 +92,17 @@ public final class Mount implements AutoCloseable {
             throw new MountException("fuse_mount error: " + obstacle);
         }
         Path place = prepare(directory.toAbsolutePath().normalize(), log);
-        FuseBuilder builder = builder();
-        for (String structure : NativeStructures.NAMES) {
-            NativeStructures.check(structure(builder, structure));
-        }
-        builder.setLibraryPath(LIBRARIES.stream()
-                .filter(library -> Files.exists(Path.of(library)))
+        Path library = LIBRARIES.stream()
+                .map(Path::of)
+                .filter(Files::exists)
                 .findFirst()
-                .orElseThrow());
+                .orElseThrow();
+        String options = "default_permissions," + forOthers(files) + "fsname=" + DEVICE;
         try {
-            FuseCalls calls = new FuseCalls(files, builder.errno(), text -> log.log(Domain.MAIN, Level.CRIT, text));
-            Fuse fuse = builder.build(calls);
-            BytePaths.install(fuse, calls);
-            fuse.mount("pmxcfs", place, "-odefault_permissions," + forOthers(files) + "fsname=" + DEVICE);
-            return new Mount(place, fuse, log);
-        } catch (FuseMountFailedException | UnsatisfiedLinkError | IllegalArgumentException e) {
+            FuseDevice device = FuseDevice.mount(library, place, options, Answers.MOST_BYTES);
+            FuseSession session = new FuseSession(device, files, text -> log.log(Domain.MAIN, Level.CRIT, text));
+            return new Mount(place, session.start(), log);
+        } catch (IOException e) {
             throw new MountException("fuse_mount error: cannot mount at " + place + ": " + e.getMessage(), e);
         }
     }
@@ -122,27 +110,6 @@ public final class Mount implements AutoCloseable {
     /** Only root may let others in, unless the machine's {@code fuse.conf} has {@code user_allow_other}. */
     private static String forOthers(MountedFiles files) {
         return files.owner().user() == Owner.ROOT ? "allow_other," : "";
-    }
-
-    static FuseBuilder builder() throws MountException {
-        try {
-            return Fuse.builder();
-        } catch (UnsupportedOperationException none) {
-            throw new MountException(
-                    "fuse_new error: there is no jFUSE for this processor (" + System.getProperty("os.arch")
-                            + "), only for x86-64 and AArch64: start with --no-mount",
-                    none);
-        }
-    }
-
-    /** A class beside the builder whose structure has to be reachable. */
-    private static Class<?> structure(FuseBuilder builder, String structure) throws MountException {
-        String name = builder.getClass().getPackageName() + "." + structure;
-        try {
-            return Class.forName(name, false, builder.getClass().getClassLoader());
-        } catch (ClassNotFoundException e) {
-            throw new MountException("fuse_new error: this jFUSE is another one: it has no " + name, e);
-        }
     }
 
     private static Path prepare(Path directory, LogSink log) throws MountException {
@@ -195,18 +162,21 @@ public final class Mount implements AutoCloseable {
             throw new MountException("fuse_mount error: another file system of type " + type + " is mounted at "
                     + directory + " and works: unmount it, or choose another directory");
         }
-        int error = Unmounting.force(directory);
-        if (error != 0) {
-            error = Unmounting.detach(directory);
-        }
-        if (error != 0 && isUnmountedByHelper(directory)) {
-            error = 0;
-        }
+        int error = unmount(directory);
         if (error != 0) {
             throw new MountException("fuse_mount error: what a killed process left at " + directory
                     + " cannot be unmounted (error " + error + "): 'umount -l " + directory + "'");
         }
         return true;
+    }
+
+    /** Of a mount that answers no more; returns 0 or the error number. */
+    private static int unmount(Path directory) {
+        int error = Unmounting.force(directory);
+        if (error != 0) {
+            error = Unmounting.detach(directory);
+        }
+        return error != 0 && isUnmountedByHelper(directory) ? 0 : error;
     }
 
     /** Users without privileges unmount what is theirs by a program that has them. */
@@ -249,43 +219,14 @@ public final class Mount implements AutoCloseable {
         }
     }
 
-    /**
-     * Unmounts, also under those who use it: they get errors from then on. The threads of libfuse look whether they are to end when
-     * they have answered a call, so one is made until they have.
-     */
+    /** Unmounts, also under those who use it: they get errors from then on. */
     @Override
     public void close() {
-        FileChannel open = openFile();
-        AtomicBoolean closed = new AtomicBoolean();
-        if (open != null) {
-            Thread.ofPlatform().daemon().name("last calls of the mount").start(() -> callUntil(closed, open));
-        }
-        try {
-            fuse.close();
-        } catch (TimeoutException stuck) {
-            log.log(Domain.MAIN, Level.WARNING, "callers at " + directory + " do not end");
-        } finally {
-            closed.set(true);
-        }
-    }
-
-    /** A file of the mount; null if it is unmounted already. */
-    private @Nullable FileChannel openFile() {
-        try {
-            return FileChannel.open(directory.resolve(".version"));
-        } catch (IOException unmounted) {
-            return null;
-        }
-    }
-
-    private static void callUntil(AtomicBoolean closed, FileChannel file) {
-        try (file) {
-            while (!closed.get()) {
-                Thread.sleep(CALL_EVERY_MILLIS);
-                int _ = file.read(ByteBuffer.allocate(1), 0);
-            }
-        } catch (IOException | InterruptedException over) {
-            // What is mounted has ended: that is what the calls are for.
+        session.close();
+        // what answers there now is somebody else's
+        int error = isMounted() && !isAnswering(directory) ? unmount(directory) : 0;
+        if (error != 0) {
+            log.log(Domain.MAIN, Level.WARNING, directory + " cannot be unmounted: " + Errno.text(error));
         }
     }
 }

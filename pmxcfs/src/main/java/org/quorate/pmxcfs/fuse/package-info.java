@@ -1,7 +1,4 @@
-/**
- * The mount itself, by jFUSE and libfuse 3: {@link org.quorate.pmxcfs.fuse.Mount}. What calls give is decided in {@link
- * org.quorate.pmxcfs.files}.
- */
+/** The mount: the kernel's requests (fuse(4)), and what it may keep of the answers. */
 @NullMarked
 package org.quorate.pmxcfs.fuse;
 

@@ -2,12 +2,15 @@ package org.quorate.pmxcfs.owner;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,15 +19,18 @@ import org.quorate.clusterfs.message.LogEntry;
 import org.quorate.clusterfs.message.StatusUpdate;
 import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.status.NodeStatus;
-import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.clusterfs.tree.TreeWatcher;
 import org.quorate.pmxcfs.files.FileService;
+import org.quorate.pmxcfs.files.Intent;
 import org.quorate.pmxcfs.files.LogLine;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 
-/** The one thread in which the file system lives. What it is given, it does in order; what is too much at a time, waits. */
+/**
+ * The thread in which the file system lives. What it is given, it does in order; what is too much at a time, waits. While it has nothing
+ * to do, others may {@linkplain #takeTurn take a turn} in its place, which spares them waking it.
+ */
 public final class FileSystemThread implements FileService, AutoCloseable {
     /** More than the threads of a mount and its tools ask for at a time. */
     private static final int WAITING = 1024;
@@ -33,7 +39,19 @@ public final class FileSystemThread implements FileService, AutoCloseable {
 
     private static final long TICK_NANOS = 1_000_000_000L;
 
-    private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(WAITING);
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+
+    /** For the tasks of {@link #execute}. Those of {@link #takeTurn} are as many as there are callers who wait. */
+    private final Semaphore room = new Semaphore(WAITING);
+
+    /** Tasks that were queued and are not done: nobody may overtake them. */
+    private final AtomicInteger undone = new AtomicInteger();
+
+    /** Whoever holds it is the owner. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    private TreeWatcher watcher = TreeWatcher.NONE;
+    private boolean wasQuorate;
     private final View view;
     private final Writing writing;
     private final WallClock clock;
@@ -96,35 +114,111 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     private void run() {
         try {
             long nextTick = System.nanoTime() + TICK_NANOS;
-            while (!stopping || !tasks.isEmpty()) {
+            while (failure == null && (!stopping || !tasks.isEmpty())) {
                 Runnable task = tasks.poll(Math.max(0, nextTick - System.nanoTime()), TimeUnit.NANOSECONDS);
                 if (task != null) {
-                    task.run();
+                    own(task);
+                    undone.decrementAndGet();
                 }
                 if (System.nanoTime() - nextTick >= 0) {
                     nextTick = System.nanoTime() + TICK_NANOS;
-                    writing.tick();
+                    own(writing::tick);
                 }
             }
         } catch (InterruptedException stop) {
             stopping = true;
-        } catch (RuntimeException | Error broken) {
-            // A dead file system is safe and a wrong one is not.
-            failure = broken;
-            stopping = true;
-            onFailure.accept(broken);
         } finally {
-            // Callers find the thread ended, and those that wait already are told.
+            // Nobody has a turn after this; those that wait already are told.
+            own(() -> {});
             List<Runnable> left = new ArrayList<>();
             tasks.drainTo(left);
             left.stream().filter(Task.class::isInstance).forEach(task -> ((Task) task).abandon());
         }
     }
 
+    private void own(Runnable task) {
+        turn.lock();
+        try {
+            runOwned(task);
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private void runOwned(Runnable task) {
+        if (failure != null) {
+            return;
+        }
+        try {
+            task.run();
+            if (wasQuorate != writing.isQuorate()) {
+                wasQuorate = !wasQuorate;
+                watcher.changingAll();
+            }
+        } catch (RuntimeException | Error broken) {
+            // A dead file system is safe and a wrong one is not.
+            failure = broken;
+            stopping = true;
+            queue(() -> {});
+            onFailure.accept(broken);
+        }
+    }
+
+    private void queue(Runnable task) {
+        undone.incrementAndGet();
+        tasks.add(task);
+    }
+
+    @Override
+    public void takeTurn(Runnable task) {
+        if (!tryTurn(task)) {
+            refuseIfStopped();
+            queue(task);
+        }
+    }
+
+    /** As {@link #takeTurn}, for a thread that may bring any number of tasks: it waits while too much is to be done. */
+    public void takeTurnOrWait(Runnable task) {
+        if (!tryTurn(task)) {
+            execute(task);
+        }
+    }
+
+    private boolean tryTurn(Runnable task) {
+        if (undone.get() > 0 || turn.isHeldByCurrentThread() || !turn.tryLock()) {
+            return false;
+        }
+        try {
+            if (stopping) {
+                return false;
+            }
+            runOwned(task);
+            return true;
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public void begin(Intent intent, Consumer<Result> caller) {
+        if (writing.onlySends()) {
+            intent.carryOut(writing, caller);
+        } else {
+            queue(() -> intent.carryOut(writing, caller));
+        }
+    }
+
+    @Override
+    public void watch(TreeWatcher next) {
+        watcher = next;
+        view.tree().watch(next);
+    }
+
     /** A question or change with somebody who waits. */
-    private record Task(Runnable work, CompletableFuture<?> answer) implements Runnable {
+    private record Task(Runnable work, CompletableFuture<?> answer, Semaphore room) implements Runnable {
         @Override
         public void run() {
+            room.release();
             work.run();
         }
 
@@ -139,14 +233,19 @@ public final class FileSystemThread implements FileService, AutoCloseable {
      * @throws ServiceStoppedException if the thread has ended
      */
     public void execute(Runnable task) {
+        execute(task, new CompletableFuture<>());
+    }
+
+    private void execute(Runnable task, CompletableFuture<?> answer) {
         try {
-            while (!tasks.offer(task, 1, TimeUnit.SECONDS)) {
+            while (!room.tryAcquire(1, TimeUnit.SECONDS)) {
                 refuseIfStopped();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ServiceStoppedException("interrupted while handing a request over");
         }
+        queue(new Task(task, answer, room));
         refuseIfStopped();
     }
 
@@ -158,8 +257,11 @@ public final class FileSystemThread implements FileService, AutoCloseable {
 
     @Override
     public <T> T ask(Function<View, T> question) {
+        if (turn.isHeldByCurrentThread()) {
+            return question.apply(view);
+        }
         CompletableFuture<T> answer = new CompletableFuture<>();
-        execute(new Task(
+        execute(
                 () -> {
                     try {
                         answer.complete(question.apply(view));
@@ -168,23 +270,14 @@ public final class FileSystemThread implements FileService, AutoCloseable {
                         throw broken;
                     }
                 },
-                answer));
+                answer);
         return await(answer);
     }
 
     @Override
-    public Result change(Operation operation) {
-        return write(caller -> writing.change(operation, caller));
-    }
-
-    @Override
-    public Result append(TreePath path, byte[] data) {
-        return write(caller -> writing.append(path, data, caller));
-    }
-
-    private Result write(Consumer<Consumer<Result>> change) {
+    public Result await(Intent intent) {
         CompletableFuture<Result> answer = new CompletableFuture<>();
-        execute(new Task(() -> change.accept(answer::complete), answer));
+        execute(() -> intent.carryOut(writing, answer::complete), answer);
         return await(answer);
     }
 
@@ -247,7 +340,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     @Override
     public void close() {
         stopping = true;
-        tasks.offer(() -> {});
+        queue(() -> {});
         ThreadEnd.await(thread);
     }
 }

@@ -30,6 +30,11 @@ public final class UpkeepWriting implements Writing {
     }
 
     @Override
+    public boolean onlySends() {
+        return writing.onlySends();
+    }
+
+    @Override
     public void change(Operation operation, Consumer<Result> caller) {
         writing.change(operation, caller);
     }

@@ -132,10 +132,10 @@ final class MountedTree implements AutoCloseable {
         return mount.directory();
     }
 
-    void quorate(boolean value) throws InterruptedException {
-        ((GroupOfOne) writing).setQuorate(value);
-        // the kernel keeps attributes for a second
-        Thread.sleep(1100);
+    void quorate(boolean value) {
+        thread.execute(() -> ((GroupOfOne) writing).setQuorate(value));
+        boolean quorate = thread.ask(FileService.View::quorate);
+        assertThat(quorate).isEqualTo(value);
     }
 
     void change(Operation operation) {

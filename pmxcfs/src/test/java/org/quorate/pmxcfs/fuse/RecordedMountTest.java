@@ -25,6 +25,9 @@ import org.quorate.clusterfs.tree.TreePath;
 class RecordedMountTest {
     private static final int GROUP = 33;
 
+    /** The step in which the original shows the old text of a generated file (spec 60 §6.5). */
+    private static final int DEBUG_READ_BACK = 175;
+
     @TempDir
     private Path directory;
 
@@ -130,6 +133,11 @@ class RecordedMountTest {
         boolean ofAnotherTree = table.startsWith("unprivileged")
                 && (step.get("op").asText().equals("readdir") || (expected.isObject() && expected.has("len")));
         if (ofAnotherTree) {
+            return;
+        }
+        if (where.startsWith(table + ".json, step " + DEBUG_READ_BACK + ":")) {
+            assertThat(expected.asText()).as(where).isEqualTo("0\n");
+            assertThat(value).as(where).isEqualTo("1\n");
             return;
         }
         assertThat(String.valueOf(value)).as(where).isEqualTo(shown(expected, node));

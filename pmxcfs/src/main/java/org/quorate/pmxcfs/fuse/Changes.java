@@ -1,0 +1,217 @@
+package org.quorate.pmxcfs.fuse;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.quorate.clusterfs.tree.FileName;
+import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.pmxcfs.files.Attributes;
+import org.quorate.pmxcfs.files.Intent;
+import org.quorate.pmxcfs.files.MountedFiles;
+import org.quorate.posix.Errno;
+
+/** The kernel's requests for changes. Called by whoever has the turn; none waits, each is answered by whoever learns its result. */
+final class Changes {
+    /** O_APPEND of open(2). */
+    private static final int APPEND = 02000;
+
+    private static final int TYPE = 0170000;
+    private static final int REGULAR = 0100000;
+
+    // What a request to set attributes holds.
+    private static final int MODE = 1;
+    private static final int USER = 1 << 1;
+    private static final int GROUP = 1 << 2;
+    private static final int SIZE = 1 << 3;
+    private static final int TIME = 1 << 5;
+    private static final int TIME_IS_NOW = 1 << 8;
+
+    private final MountedFiles files;
+    private final KernelNodes nodes;
+    private final Questions questions;
+    private final Answers answers;
+    private final Executor waiting;
+
+    /** @param waiting for what may take long */
+    Changes(MountedFiles files, KernelNodes nodes, Questions questions, Answers answers, Executor waiting) {
+        this.files = files;
+        this.nodes = nodes;
+        this.questions = questions;
+        this.answers = answers;
+        this.waiting = waiting;
+    }
+
+    /** A refusal is the request's answer. */
+    private void begin(Request request, Intent intent, Consumer<Result> done) {
+        files.service().begin(intent, result -> {
+            if (result.isOk()) {
+                done.accept(result);
+            } else {
+                answers.result(request, result);
+            }
+        });
+    }
+
+    private void afterwards(Runnable step) {
+        files.service().takeTurn(step);
+    }
+
+    void makeDirectory(Request request, KernelNode parent) {
+        make(request, parent, FileName.of(request.nameAt(8)), true);
+    }
+
+    void makeNode(Request request, KernelNode parent) {
+        if ((request.intAt(0) & TYPE) == REGULAR) {
+            create(request, parent);
+        } else {
+            answers.error(request, Errno.ENOSYS);
+        }
+    }
+
+    void create(Request request, KernelNode parent) {
+        make(request, parent, FileName.of(request.nameAt(16)), false);
+    }
+
+    private void make(Request request, KernelNode parent, FileName name, boolean isDirectory) {
+        TreePath path = parent.path().resolve(name);
+        begin(request, isDirectory ? files.makeDirectory(path) : files.create(path), _ -> {
+            Attributes attributes = files.attributes(path);
+            if (attributes == null) {
+                answers.error(request, Errno.ENOENT);
+                return;
+            }
+            KernelNode node = nodes.lookUp(parent, name, isDirectory, false);
+            if (request.opcode() == Request.CREATE) {
+                answers.created(request, node.id, attributes, questions.newHandle(node, request.intAt(0)));
+            } else {
+                answers.entry(request, node.id, attributes);
+            }
+        });
+    }
+
+    void write(Request request, KernelNode node) {
+        if (node.isGone) {
+            answers.error(request, Errno.ENOENT);
+            return;
+        }
+        byte[] data = request.bytesAt(40, request.size());
+        // the kernel's offset is the end that it saw last
+        Intent intent = (request.intAt(32) & APPEND) != 0
+                ? files.append(node.path(), request.offset(), data)
+                : files.write(node.path(), request.offset(), data);
+        begin(request, intent, result -> answers.written(request, result.count()));
+    }
+
+    void setAttributes(Request request, KernelNode node) {
+        if (questions.present(node) == null) {
+            if (!questions.refuseStale(request, node)) {
+                answers.error(request, Errno.ENOENT);
+            }
+            return;
+        }
+        int what = request.intAt(0);
+        Result result = (what & MODE) != 0 ? files.changeMode(node.path(), request.intAt(68)) : Result.OK;
+        if (result.isOk() && (what & (USER | GROUP)) != 0) {
+            result = files.changeOwner(
+                    node.path(),
+                    (what & USER) != 0 ? request.intAt(76) : -1,
+                    (what & GROUP) != 0 ? request.intAt(80) : -1);
+        }
+        if (!result.isOk()) {
+            answers.result(request, result);
+        } else if ((what & SIZE) == 0) {
+            setTime(request, node);
+        } else {
+            Runnable rest =
+                    (what & TIME) == 0 ? () -> showSet(request, node) : () -> afterwards(() -> setTime(request, node));
+            begin(request, files.truncate(node.path(), request.longAt(16)), _ -> rest.run());
+        }
+    }
+
+    private void setTime(Request request, KernelNode node) {
+        int what = request.intAt(0);
+        if ((what & TIME) == 0) {
+            showSet(request, node);
+            return;
+        }
+        long seconds = (what & TIME_IS_NOW) != 0 ? System.currentTimeMillis() / 1000 : request.longAt(40);
+        begin(request, files.setTime(node.path(), seconds), _ -> showSet(request, node));
+    }
+
+    /** Not to be kept: the kernel takes this answer even if the node was called back meanwhile. */
+    private void showSet(Request request, KernelNode node) {
+        Attributes attributes = questions.present(node);
+        if (attributes == null) {
+            answers.error(request, Errno.ENOENT);
+        } else {
+            answers.attributes(request, node.id, attributes, false);
+        }
+    }
+
+    void remove(Request request, KernelNode parent) {
+        FileName name = FileName.of(request.nameAt(0));
+        KernelNode node = nodes.at(parent, name);
+        if (node != null && !node.isDirectory && node.handles > 0) {
+            hide(request, parent, node, () -> answers.error(request, 0));
+            return;
+        }
+        begin(request, files.remove(parent.path().resolve(name)), _ -> {
+            nodes.removed(node);
+            answers.error(request, 0);
+        });
+    }
+
+    /** As with the original, a file that is open gets another name until it is closed (spec 60 §6.4). */
+    private void hide(Request request, KernelNode parent, KernelNode node, Runnable done) {
+        FileName name = FileName.of(
+                ".fuse_hidden%016x".formatted(ThreadLocalRandom.current().nextLong()));
+        begin(request, files.rename(node.path(), parent.path().resolve(name)), _ -> {
+            nodes.moved(node, parent, name);
+            node.isHidden = true;
+            afterwards(() -> removeIfHidden(node));
+            done.run();
+        });
+    }
+
+    void removeIfHidden(KernelNode node) {
+        if (node.isHidden && node.handles == 0) {
+            node.isHidden = false;
+            // Without quorum it stays, and nobody is there to be told.
+            files.service().begin(files.remove(node.path()), _ -> nodes.removed(node));
+        }
+    }
+
+    void rename(Request request, KernelNode parent) {
+        byte[] first = request.nameAt(8);
+        FileName name = FileName.of(first);
+        KernelNode toParent = nodes.get(request.longAt(0));
+        FileName toName = FileName.of(request.nameAt(8 + first.length + 1));
+        KernelNode target = nodes.at(toParent, toName);
+        if (target != null && target.writers > 0 && questions.present(target) != null) {
+            hide(request, toParent, target, () -> afterwards(() -> rename(request, parent)));
+            return;
+        }
+        TreePath to = toParent.path().resolve(toName);
+        if (target != null && !target.isDirectory) {
+            // Its readers need no hidden file, by which the name would be missing for a moment on all nodes.
+            target.last = files.entry(to);
+        }
+        files.service().begin(files.rename(parent.path().resolve(name), to), result -> {
+            KernelNode node = nodes.at(parent, name);
+            if (result.isOk() && node != null) {
+                nodes.moved(node, toParent, toName);
+            } else if (target != null) {
+                target.last = null;
+            }
+            if (result.isOk() && MountedFiles.takesEffectLater(to)) {
+                waiting.execute(() -> {
+                    files.awaitEffect(to);
+                    answers.result(request, result);
+                });
+            } else {
+                answers.result(request, result);
+            }
+        });
+    }
+}

@@ -1,0 +1,91 @@
+package org.quorate.pmxcfs.fuse;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.quorate.clusterfs.tree.TreeWatcher;
+import org.quorate.pmxcfs.files.FileService;
+import org.quorate.pmxcfs.files.MountedFiles;
+import org.quorate.pmxcfs.files.ServiceStoppedException;
+import org.quorate.pmxcfs.owner.ThreadEnd;
+import org.quorate.posix.Errno;
+import org.quorate.posix.PosixException;
+import org.quorate.posix.event.Epoll;
+import org.quorate.posix.event.EventFd;
+import org.quorate.posix.event.Poll;
+import org.quorate.posix.file.FuseDevice;
+
+/** The one thread that reads a mount's requests, and so keeps them in the kernel's order. */
+final class FuseSession implements AutoCloseable {
+    /** A program's calls come in bursts, and waking a sleeping processor takes longer than answering one. */
+    private static final long LINGER_NANOS = 50_000;
+
+    private final FuseDevice device;
+    private final FileService service;
+    private final Consumer<String> problems;
+    private final FuseCalls calls;
+    private final EventFd end = new EventFd();
+    private final Thread thread;
+    private volatile boolean stopping;
+
+    /** A thread for each caller who waits for the disk or the cluster engine. */
+    private final ExecutorService waiting = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("caller of the mount ", 1).factory());
+
+    FuseSession(FuseDevice device, MountedFiles files, Consumer<String> problems) throws PosixException {
+        this.device = device;
+        this.service = files.service();
+        this.problems = problems;
+        this.calls = new FuseCalls(files, new Answers(device, files.owner(), problems), waiting, problems);
+        this.thread = Thread.ofPlatform().daemon().name("mount").unstarted(this::run);
+    }
+
+    FuseSession start() {
+        thread.start();
+        return this;
+    }
+
+    private void run() {
+        try {
+            long lastNanos = System.nanoTime();
+            while (!stopping) {
+                byte[] request = device.read();
+                if (request != null) {
+                    calls.onRequest(new Request(request));
+                    lastNanos = System.nanoTime();
+                } else if (System.nanoTime() - lastNanos < LINGER_NANOS) {
+                    Thread.yield();
+                } else {
+                    long _ = Poll.await(device.fd(), Epoll.IN, end.fd(), Epoll.IN, -1);
+                }
+            }
+        } catch (PosixException e) {
+            if (e.errno() != Errno.ENODEV) {
+                problems.accept("the mount ends: " + e.getMessage());
+            }
+        } finally {
+            if (!stopping) {
+                device.close();
+            }
+        }
+    }
+
+    /** Whoever still uses the mount gets errors from now on. */
+    @Override
+    public void close() {
+        try {
+            // first: calling pages back needs the thread
+            boolean _ = service.ask(_ -> {
+                service.watch(TreeWatcher.NONE);
+                return true;
+            });
+        } catch (ServiceStoppedException over) {
+            // then nothing changes any more
+        }
+        stopping = true;
+        end.signal();
+        ThreadEnd.await(thread);
+        device.close();
+        end.close();
+    }
+}

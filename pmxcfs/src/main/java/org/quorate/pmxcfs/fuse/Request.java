@@ -1,0 +1,99 @@
+package org.quorate.pmxcfs.fuse;
+
+import java.util.Arrays;
+import org.quorate.base.wire.Endian;
+
+/** A request of the kernel. Numbers and layouts are those of linux/fuse.h, version 7.31; offsets count from behind the header. */
+final class Request {
+    static final int LOOKUP = 1;
+    static final int FORGET = 2;
+    static final int GETATTR = 3;
+    static final int SETATTR = 4;
+    static final int READLINK = 5;
+    static final int MKNOD = 8;
+    static final int MKDIR = 9;
+    static final int UNLINK = 10;
+    static final int RMDIR = 11;
+    static final int RENAME = 12;
+    static final int OPEN = 14;
+    static final int READ = 15;
+    static final int WRITE = 16;
+    static final int STATFS = 17;
+    static final int RELEASE = 18;
+    static final int FSYNC = 20;
+    static final int INIT = 26;
+    static final int OPENDIR = 27;
+    static final int READDIR = 28;
+    static final int RELEASEDIR = 29;
+    static final int FSYNCDIR = 30;
+    static final int CREATE = 35;
+    static final int BATCH_FORGET = 42;
+
+    private static final int HEADER_BYTES = 40;
+    private static final int READ_LOCKOWNER = 2;
+
+    private final byte[] bytes;
+
+    Request(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    int opcode() {
+        return Endian.LITTLE.getInt(bytes, 4);
+    }
+
+    /** By which it is answered. */
+    long unique() {
+        return Endian.LITTLE.getLong(bytes, 8);
+    }
+
+    long node() {
+        return Endian.LITTLE.getLong(bytes, 16);
+    }
+
+    /** Id of the calling thread. */
+    int caller() {
+        return Endian.LITTLE.getInt(bytes, 32);
+    }
+
+    int intAt(int offset) {
+        return Endian.LITTLE.getInt(bytes, HEADER_BYTES + offset);
+    }
+
+    long longAt(int offset) {
+        return Endian.LITTLE.getLong(bytes, HEADER_BYTES + offset);
+    }
+
+    byte[] bytesAt(int offset, int count) {
+        return Arrays.copyOfRange(bytes, HEADER_BYTES + offset, HEADER_BYTES + offset + count);
+    }
+
+    /** Up to its NUL. */
+    byte[] nameAt(int offset) {
+        int length = 0;
+        while (bytes[HEADER_BYTES + offset + length] != 0) {
+            length++;
+        }
+        return bytesAt(offset, length);
+    }
+
+    /** Of a read, write, listing or release. */
+    long handle() {
+        return longAt(0);
+    }
+
+    /** Of a read, write or listing. */
+    long offset() {
+        return longAt(8);
+    }
+
+    /** Of a read, write or listing. */
+    int size() {
+        return intAt(16);
+    }
+
+    /** Of a read: it fills the kernel's pages, which are locked until it is answered. A read straight into a program names its owner. */
+    boolean fillsPages() {
+        return (intAt(20) & READ_LOCKOWNER) == 0;
+    }
+}

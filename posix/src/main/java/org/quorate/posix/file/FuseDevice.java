@@ -1,0 +1,164 @@
+package org.quorate.posix.file;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodType;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+import org.quorate.posix.Errno;
+import org.quorate.posix.PosixException;
+import org.quorate.posix.descriptor.Descriptor;
+import org.quorate.posix.function.FunctionPointers;
+import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.Libc;
+
+/** The kernel's end of a mount (fuse(4)): one thread reads its requests, any thread writes answers and notifications. */
+public final class FuseDevice implements AutoCloseable {
+    private static final MethodHandle READ = Libc.function("read", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
+    private static final MethodHandle WRITE = Libc.function("write", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
+    private static final MethodHandle FCNTL = Libc.variadic("fcntl", 2, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT);
+    private static final MethodHandle GETPAGESIZE = Libc.function("getpagesize", JAVA_INT);
+    private static final int F_SETFL = 4;
+    private static final int O_NONBLOCK = 0x800;
+    private static final int CLOSE_SECONDS = 2;
+
+    private final int fd;
+    private final MemorySegment incoming;
+    private final CallState reading = new CallState(Arena.ofAuto());
+    private final ThreadLocal<MemorySegment> outgoing;
+
+    /** Held by writers, so that none writes to a number that is another file's by then. */
+    private final ReadWriteLock use = new ReentrantReadWriteLock();
+
+    private volatile boolean closed;
+
+    private FuseDevice(int fd, int mostBytes) {
+        this.fd = fd;
+        this.incoming = Arena.ofAuto().allocate(mostBytes);
+        this.outgoing = ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(mostBytes));
+    }
+
+    /**
+     * Mounts by libfuse 3.3 or later, which knows how users without privileges do that.
+     *
+     * @param options as of {@code mount -o}
+     * @param mostBytes of a message in either direction
+     */
+    public static FuseDevice mount(Path library, Path directory, String options, int mostBytes) throws IOException {
+        MemorySegment function;
+        try {
+            function = SymbolLookup.libraryLookup(library, Arena.global())
+                    .find("fuse_open_channel")
+                    .orElseThrow(() -> new IOException(library + " is older than libfuse 3.3"));
+        } catch (IllegalArgumentException unusable) {
+            throw new IOException(library + " cannot be loaded", unusable);
+        }
+        MethodHandle open =
+                FunctionPointers.caller(MethodType.methodType(int.class, MemorySegment.class, MemorySegment.class));
+        CallState state = CallState.ofThread();
+        int fd;
+        int result;
+        try (Arena arena = Arena.ofConfined()) {
+            fd = (int)
+                    open.invokeExact(function, arena.allocateFrom(directory.toString()), arena.allocateFrom(options));
+            result = fd < 0 ? 0 : (int) FCNTL.invokeExact(state.segment(), fd, F_SETFL, O_NONBLOCK);
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        }
+        if (fd < 0) {
+            throw new IOException("libfuse refuses, and says why on standard error");
+        }
+        if (result < 0) {
+            int errno = state.errno();
+            Descriptor.close(fd);
+            throw new PosixException("fcntl", errno);
+        }
+        return new FuseDevice(fd, mostBytes);
+    }
+
+    /** The unit in which the kernel bounds requests. */
+    public static int pageBytes() {
+        try {
+            return (int) GETPAGESIZE.invokeExact(CallState.ofThread().segment());
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        }
+    }
+
+    /** Readable when a request waits, or the mount has ended. */
+    public int fd() {
+        return fd;
+    }
+
+    /**
+     * The next request; null if none waits.
+     *
+     * @throws PosixException with ENODEV when the mount has ended
+     */
+    public byte @Nullable [] read() throws PosixException {
+        long length;
+        try {
+            length = (long) READ.invokeExact(reading.segment(), fd, incoming, incoming.byteSize());
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        }
+        if (length >= 0) {
+            byte[] request = new byte[(int) length];
+            MemorySegment.copy(incoming, JAVA_BYTE, 0, request, 0, request.length);
+            return request;
+        }
+        int errno = reading.errno();
+        // ENOENT: its caller has withdrawn it
+        if (errno == Errno.EAGAIN || errno == Errno.EINTR || errno == Errno.ENOENT) {
+            return null;
+        }
+        throw new PosixException("read of /dev/fuse", errno);
+    }
+
+    /** Returns 0 or the error number: ENOENT if the kernel does not know the request or the node, ENODEV when the mount has ended. */
+    public int write(byte[] message) {
+        MemorySegment buffer = outgoing.get();
+        MemorySegment.copy(message, 0, buffer, JAVA_BYTE, 0, message.length);
+        CallState state = CallState.ofThread();
+        use.readLock().lock();
+        try {
+            if (closed) {
+                return Errno.ENODEV;
+            }
+            return (long) WRITE.invokeExact(state.segment(), fd, buffer, (long) message.length) < 0 ? state.errno() : 0;
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        } finally {
+            use.readLock().unlock();
+        }
+    }
+
+    /** Ends all calls of the mount with an error; nobody may read any more. Under a writer that hangs it stays open. */
+    @Override
+    public void close() {
+        boolean wasOpen = !closed;
+        closed = true;
+        try {
+            if (wasOpen && use.writeLock().tryLock(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+                try {
+                    Descriptor.close(fd);
+                } finally {
+                    use.writeLock().unlock();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
