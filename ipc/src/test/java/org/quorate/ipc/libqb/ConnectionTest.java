@@ -254,7 +254,8 @@ class ConnectionTest {
             for (int round = 0; round < ROUNDS; round++) {
                 int before = service.requests.get();
                 AtomicInteger sent = new AtomicInteger(1);
-                service.rate = RequestRate.OFF_MULTICAST;
+                // as in a daemon: not between the server's look at the rate and its taking a request
+                server.onLoop(_ -> service.rate = RequestRate.OFF_MULTICAST);
                 assertThat(client.send(silent, 32, IpcClient.MULTICAST)).isZero();
                 await(() -> isHeldBack(client, silent, sent));
                 assertThat(service.requests)
