@@ -9,7 +9,6 @@ import org.quorate.posix.Errno;
 
 /** Sorts the kernel's requests, in the thread that reads them. It never waits: the owner of the tree may be waiting for it. */
 final class FuseCalls {
-    private static final int ASYNC_READ = 1;
     private static final int BIG_WRITES = 1 << 5;
 
     /** Each read of cached pages begins with a look at whether the attributes still hold. */
@@ -19,9 +18,11 @@ final class FuseCalls {
     private static final int HANDLE_KILLPRIV = 1 << 19;
     private static final int MAX_PAGES = 1 << 22;
 
-    /** Not ATOMIC_O_TRUNC: the kernel truncates in a call of its own, as the original is used. */
-    private static final int WANTED =
-            ASYNC_READ | BIG_WRITES | AUTO_INVAL_DATA | PARALLEL_DIROPS | HANDLE_KILLPRIV | MAX_PAGES;
+    /**
+     * Not ATOMIC_O_TRUNC: the kernel truncates in a call of its own, as the original is used. Not ASYNC_READ: the kernel would hold reads
+     * back behind others that wait for the turn, with their pages locked.
+     */
+    private static final int WANTED = BIG_WRITES | AUTO_INVAL_DATA | PARALLEL_DIROPS | HANDLE_KILLPRIV | MAX_PAGES;
 
     /** Linux 5.10. Before, attributes that were on their way could outlive their invalidation. */
     private static final int TRUSTED_MINOR = 32;
@@ -45,6 +46,11 @@ final class FuseCalls {
         this.changes = new Changes(files, nodes, questions, answers, waiting);
     }
 
+    /** For the end of the mount, while requests are still read: calling pages back needs them answered. */
+    void stopRecalling() {
+        nodes.stopRecalling();
+    }
+
     void onRequest(Request request) {
         guarded(request, () -> sort(request));
     }
@@ -61,7 +67,15 @@ final class FuseCalls {
     }
 
     private void inTurn(Request request, Runnable work) {
-        files.service().takeTurn(() -> guarded(request, work));
+        files.service().takeTurn(() -> {
+            try {
+                work.run();
+            } catch (RuntimeException broken) {
+                // It ends the file system, whose state may be half changed.
+                answers.error(request, Errno.EIO);
+                throw broken;
+            }
+        });
     }
 
     private void sort(Request request) {

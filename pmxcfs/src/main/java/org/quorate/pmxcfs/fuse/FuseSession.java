@@ -3,10 +3,7 @@ package org.quorate.pmxcfs.fuse;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import org.quorate.clusterfs.tree.TreeWatcher;
-import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.MountedFiles;
-import org.quorate.pmxcfs.files.ServiceStoppedException;
 import org.quorate.pmxcfs.owner.ThreadEnd;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
@@ -21,7 +18,6 @@ final class FuseSession implements AutoCloseable {
     private static final long LINGER_NANOS = 50_000;
 
     private final FuseDevice device;
-    private final FileService service;
     private final Consumer<String> problems;
     private final FuseCalls calls;
     private final EventFd end = new EventFd();
@@ -34,7 +30,6 @@ final class FuseSession implements AutoCloseable {
 
     FuseSession(FuseDevice device, MountedFiles files, Consumer<String> problems) throws PosixException {
         this.device = device;
-        this.service = files.service();
         this.problems = problems;
         this.calls = new FuseCalls(files, new Answers(device, files.owner(), problems), waiting, problems);
         this.thread = Thread.ofPlatform().daemon().name("mount").unstarted(this::run);
@@ -73,15 +68,7 @@ final class FuseSession implements AutoCloseable {
     /** Whoever still uses the mount gets errors from now on. */
     @Override
     public void close() {
-        try {
-            // first: calling pages back needs the thread
-            boolean _ = service.ask(_ -> {
-                service.watch(TreeWatcher.NONE);
-                return true;
-            });
-        } catch (ServiceStoppedException over) {
-            // then nothing changes any more
-        }
+        calls.stopRecalling();
         stopping = true;
         end.signal();
         ThreadEnd.await(thread);

@@ -64,11 +64,13 @@ final class KernelCopy {
         return attributes != null;
     }
 
-    /** Counts one more who reads by the kernel's pages, if that is safe now. */
-    synchronized boolean admitReader() {
+    /** Counts one more who reads by the kernel's pages, if that is safe now. He gets them while a change waits for him. */
+    synchronized boolean admitReader(Entry present) {
         if (attributes == null || attributes.size() > MOST_CACHED_BYTES || mayHaveOldPages) {
             return false;
         }
+        fillFrom(present);
+        content = present;
         readers++;
         openedNanos = System.nanoTime();
         return true;

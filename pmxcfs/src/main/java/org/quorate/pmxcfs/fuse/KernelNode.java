@@ -1,5 +1,7 @@
 package org.quorate.pmxcfs.fuse;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.FileName;
@@ -57,6 +59,14 @@ final class KernelNode {
     }
 
     TreePath path() {
-        return parent == null ? TreePath.ROOT : parent.path().resolve(name);
+        Deque<FileName> names = new ArrayDeque<>();
+        for (KernelNode node = this; node.parent != null; node = node.parent) {
+            names.addFirst(node.name);
+        }
+        TreePath path = TreePath.ROOT;
+        for (FileName each : names) {
+            path = path.resolve(each);
+        }
+        return path;
     }
 }

@@ -19,6 +19,7 @@ final class KernelNodes implements TreeWatcher {
     private final Map<Place, KernelNode> byPlace = new HashMap<>();
     private final Map<Long, KernelNode> byInode = new HashMap<>();
     private long lastId = ROOT;
+    private boolean isStopped;
 
     KernelNodes(Answers answers) {
         this.answers = answers;
@@ -110,7 +111,15 @@ final class KernelNodes implements TreeWatcher {
         byId.values().forEach(this::recall);
     }
 
-    private void recall(KernelNode node) {
+    /** Nothing is called back from now on; returns when nothing is being called back any more. Any thread. */
+    synchronized void stopRecalling() {
+        isStopped = true;
+    }
+
+    private synchronized void recall(KernelNode node) {
+        if (isStopped) {
+            return;
+        }
         node.copy.recall();
         if (node.last != null && node.shown != null) {
             node.last = node.shown;

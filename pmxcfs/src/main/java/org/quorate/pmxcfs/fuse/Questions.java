@@ -120,7 +120,7 @@ final class Questions {
         if (isThere || !refuseStale(request, node)) {
             stale.done(request);
             long handle = newHandle(node, request.intAt(0));
-            boolean cached = (handle & WRITES) == 0 && node.copy.admitReader();
+            boolean cached = (handle & WRITES) == 0 && node.shown != null && node.copy.admitReader(node.shown);
             answers.opened(request, cached ? handle | CACHED : handle, cached);
         }
     }

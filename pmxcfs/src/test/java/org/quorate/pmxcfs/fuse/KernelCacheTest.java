@@ -14,10 +14,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -205,6 +207,31 @@ class KernelCacheTest {
                 each.close();
             }
         }
+    }
+
+    /** The change comes when the file is open and not read yet. */
+    @Test
+    void aChangeWaitsForWhoHasJustOpenedTheFile() throws Exception {
+        String old = "x".repeat(100);
+        int inTime = 0;
+        for (int i = 0; i < 40; i++) {
+            String name = "f" + i;
+            put(name, old);
+            long start = System.nanoTime();
+            CompletableFuture<Void> change;
+            try (FileChannel file = FileChannel.open(path(name))) {
+                change = CompletableFuture.runAsync(() -> put(name, "short"));
+                LockSupport.parkNanos(2_000_000);
+                String content = read(file);
+                if (System.nanoTime() - start < 20_000_000) {
+                    assertThat(content).isEqualTo(old);
+                    inTime++;
+                }
+            }
+            change.join();
+            assertThat(path(name)).hasContent("short");
+        }
+        assertThat(inTime).isPositive();
     }
 
     @Test
