@@ -59,6 +59,7 @@ final class Answers {
         return message(request.unique(), 0, bytes);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // allocated above
     private void send(ByteBuffer message) {
         int errno = device.write(message.array());
         // a node that the kernel has dropped, or the end of the mount

@@ -40,6 +40,7 @@ final class FuseSession implements AutoCloseable {
         return this;
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // the caller may be waiting for this very processor
     private void run() {
         try {
             long lastNanos = System.nanoTime();
