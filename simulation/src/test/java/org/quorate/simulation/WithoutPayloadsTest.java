@@ -56,12 +56,16 @@ final class WithoutPayloadsTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "lz4"})
     void aBusyRing(String compression) throws IOException, DamagedRecordingException {
-        Set<Way> ways = check(busyRing(compression, 11), "busy ring with compression " + compression);
-        assertThat(ways)
-                .containsAll(
-                        compression.equals("none")
-                                ? EnumSet.range(Way.SENT, Way.OF_AN_OLD_RING)
-                                : EnumSet.of(Way.SENT, Way.COMPRESSED, Way.COMPRESSED_IN_A_FRAGMENT));
+        Set<Way> wanted = compression.equals("none")
+                ? EnumSet.range(Way.SENT, Way.OF_AN_OLD_RING)
+                : EnumSet.of(Way.SENT, Way.COMPRESSED, Way.COMPRESSED_IN_A_FRAGMENT);
+        Set<Way> ways = EnumSet.noneOf(Way.class);
+        // Each run is checked. Not each has a message under way when its ring breaks.
+        for (long seed = 14; seed < 22 && !ways.containsAll(wanted); seed++) {
+            System.out.println("busy ring with compression " + compression + ", seed " + seed);
+            ways.addAll(check(busyRing(compression, seed), "compression " + compression + ", seed " + seed));
+        }
+        assertThat(ways).containsAll(wanted);
     }
 
     @ParameterizedTest(name = "seed {0}")
