@@ -37,6 +37,7 @@
     <module>pmxcfs</module>
     <module>daemon</module>
     <module>qnet</module>
+    <module>diagnosis</module>
     <module>management</module>
     <module>web</module>
     <module>cli</module>
@@ -90,6 +91,7 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-clusterfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId><version>${project.version}</version></dependency>

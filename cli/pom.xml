@@ -25,6 +25,7 @@
     <!-- not of the commands: so that applications find it beside the other jars -->
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-embedded</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-web</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

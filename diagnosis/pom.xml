@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.quorate</groupId>
+    <artifactId>quorate</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>quorate-diagnosis</artifactId>
+  <name>Quorate diagnosis</name>
+  <description>What is wrong with a cluster, and what to do: facts, checks, history.</description>
+  <dependencies>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+  </dependencies>
+</project>

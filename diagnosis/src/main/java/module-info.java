@@ -1,0 +1,14 @@
+/** What is wrong with a cluster, and what to do: facts, checks, history. */
+module org.quorate.diagnosis {
+    requires org.quorate.posix;
+    requires org.quorate.client;
+    requires org.quorate.runtime;
+    requires transitive com.fasterxml.jackson.databind;
+    requires static transitive org.jspecify;
+
+    exports org.quorate.diagnosis;
+    exports org.quorate.diagnosis.fact;
+    exports org.quorate.diagnosis.finding;
+    exports org.quorate.diagnosis.gather;
+    exports org.quorate.diagnosis.history;
+}

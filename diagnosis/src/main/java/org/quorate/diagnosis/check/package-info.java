@@ -1,0 +1,5 @@
+/** One class for each kind of trouble. The doctor finds them by their package; none reads a file, a socket or a clock. */
+@NullMarked
+package org.quorate.diagnosis.check;
+
+import org.jspecify.annotations.NullMarked;

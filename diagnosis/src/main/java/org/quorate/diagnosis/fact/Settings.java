@@ -1,0 +1,95 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The keys of a configuration with their defaults and derived values, without secrets. */
+public record Settings(Map<String, String> values) {
+    public static final Settings NONE = new Settings(Map.of());
+
+    private static final int LINKS = 8;
+    private static final int FIRST_PORT = 5405;
+
+    /**
+     * An entry of the node list.
+     *
+     * @param id unsigned; 0 if it has none
+     * @param name its first address if it has none
+     * @param addresses by link, as they are written
+     */
+    public record Listed(long id, String name, long votes, SortedMap<Integer, String> addresses) {}
+
+    /** Empty if it is not set. */
+    public String text(String key) {
+        return values.getOrDefault(key, "");
+    }
+
+    /** 0 if it is not set, or no number. */
+    public long number(String key) {
+        try {
+            return Long.parseLong(values.getOrDefault(key, "0"));
+        } catch (NumberFormatException other) {
+            return 0;
+        }
+    }
+
+    /** In the order of the file. */
+    public List<Listed> nodes() {
+        List<Listed> nodes = new ArrayList<>();
+        while (values.containsKey(nodeKey(nodes.size(), "quorum_votes"))) {
+            nodes.add(listedAt(nodes.size()));
+        }
+        return nodes;
+    }
+
+    private Listed listedAt(int position) {
+        SortedMap<Integer, String> addresses = new TreeMap<>();
+        for (int link = 0; link < LINKS; link++) {
+            String address = text(nodeKey(position, "ring" + link + "_addr"));
+            if (!address.isEmpty()) {
+                addresses.put(link, address);
+            }
+        }
+        String name = text(nodeKey(position, "name"));
+        return new Listed(
+                number(nodeKey(position, "nodeid")),
+                name.isEmpty() && !addresses.isEmpty() ? addresses.firstEntry().getValue() : name,
+                number(nodeKey(position, "quorum_votes")),
+                addresses);
+    }
+
+    private static String nodeKey(int position, String name) {
+        return "nodelist.node." + position + '.' + name;
+    }
+
+    public Optional<Listed> node(long id) {
+        return nodes().stream().filter(each -> each.id() == id).findFirst();
+    }
+
+    /** The numbers of the links, ascending. */
+    public List<Integer> links() {
+        return nodes().stream().flatMap(each -> each.addresses().keySet().stream()).distinct().sorted().toList();
+    }
+
+    /** The UDP port of a link. */
+    public long port(int link) {
+        long given = number("totem.interface." + link + ".mcastport");
+        return given == 0 ? FIRST_PORT + link : given;
+    }
+
+    public long version() {
+        return number("totem.config_version");
+    }
+
+    public boolean isEncrypted() {
+        return !List.of("", "none").contains(text("totem.crypto_hash"));
+    }
+
+    public boolean hasDevice() {
+        return !text("quorum.device.model").isEmpty();
+    }
+}

@@ -1,0 +1,70 @@
+package org.quorate.diagnosis.fact;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Numbers, times and foreign text as people read them, and as shells do. */
+public final class Words {
+    private static final Pattern HARMLESS = Pattern.compile("[\\w@%+=:,./-]+");
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+    private Words() {}
+
+    /** Without what would move a terminal's cursor, end a line or turn text around. */
+    public static String printable(String text) {
+        return UNPRINTABLE.matcher(text).replaceAll("?");
+    }
+
+    /** As one word of a shell. */
+    public static String quoted(String text) {
+        return HARMLESS.matcher(text).matches() ? text : '\'' + text.replace("'", "'\\''") + '\'';
+    }
+
+    /** Such as {@code 800 ms}, {@code 12 s}, {@code 3 min}, {@code 5 h}, {@code 4 days}. */
+    public static String duration(long millis) {
+        long seconds = (millis + 500) / 1000;
+        if (millis < 2000) {
+            return Math.max(0, millis) + " ms";
+        }
+        if (seconds < 120) {
+            return seconds + " s";
+        }
+        if (seconds < 7200) {
+            return seconds / 60 + " min";
+        }
+        return seconds < 48 * 3600 ? seconds / 3600 + " h" : seconds / 86_400 + " days";
+    }
+
+    /** Such as {@code 0.3 ms}. */
+    public static String micros(long micros) {
+        return String.format(Locale.ROOT, micros < 10_000 ? "%.1f ms" : "%.0f ms", micros / 1000.0);
+    }
+
+    /** Such as {@code 14:02:11, 3 min ago}; with the weekday if that is not today. */
+    public static String moment(long atMs, long nowMs, ZoneId zone) {
+        ZonedDateTime at = Instant.ofEpochMilli(atMs).atZone(zone);
+        boolean today = at.toLocalDate().equals(LocalDate.ofInstant(Instant.ofEpochMilli(nowMs), zone));
+        return DateTimeFormatter.ofPattern(today ? "HH:mm:ss" : "EEEE HH:mm:ss", Locale.US).format(at)
+                + ", " + duration(nowMs - atMs) + " ago";
+    }
+
+    /** Such as {@code a, b and c}. */
+    public static String all(Collection<?> things) {
+        List<String> texts = things.stream().map(String::valueOf).toList();
+        return texts.size() < 2
+                ? String.join("", texts)
+                : String.join(", ", texts.subList(0, texts.size() - 1)) + " and " + texts.getLast();
+    }
+
+    /** Such as {@code 1 vote}, {@code 2 votes}. */
+    public static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}
