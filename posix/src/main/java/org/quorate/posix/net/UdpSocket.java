@@ -2,8 +2,8 @@ package org.quorate.posix.net;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static org.quorate.posix.libc.SocketStructures.AF_INET;
 import static org.quorate.posix.libc.SocketStructures.AF_INET6;
+import static org.quorate.posix.libc.SocketStructures.AF_INET;
 import static org.quorate.posix.libc.SocketStructures.NET_SHORT;
 import static org.quorate.posix.libc.SocketStructures.SA_PORT;
 import static org.quorate.posix.libc.SocketStructures.SIN6_BYTES;
@@ -122,15 +122,11 @@ public final class UdpSocket implements AutoCloseable {
             Descriptor.setOption(fd, SOL_SOCKET, SO_PRIORITY, PRIORITY_INTERACTIVE, "SO_PRIORITY");
             Descriptor.setOption(fd, IPPROTO_IP, IP_TOS, TOS_LOW_DELAY, "IP_TOS");
             Descriptor.setOption(fd, IPPROTO_IP, IP_FREEBIND, 1, "IP_FREEBIND");
-            boolean forbidden = fragmentation == Fragmentation.FORBIDDEN;
-            int discovery = forbidden ? PMTUDISC_PROBE : PMTUDISC_DONT;
+            setFragmentation(fd, v6, fragmentation);
             if (v6) {
                 Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_V6ONLY, 1, "IPV6_V6ONLY");
-                Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, discovery, "IPV6_MTU_DISCOVER");
-                Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_DONTFRAG, forbidden ? 1 : 0, "IPV6_DONTFRAG");
                 Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_RECVERR, 1, "IPV6_RECVERR");
             } else {
-                Descriptor.setOption(fd, IPPROTO_IP, IP_MTU_DISCOVER, discovery, "IP_MTU_DISCOVER");
                 Descriptor.setOption(fd, IPPROTO_IP, IP_RECVERR, 1, "IP_RECVERR");
             }
             preparation.prepare(fd);
@@ -147,6 +143,22 @@ public final class UdpSocket implements AutoCloseable {
                 Descriptor.close(fd);
             }
         }
+    }
+
+    static void setFragmentation(int fd, boolean v6, Fragmentation fragmentation) throws PosixException {
+        boolean forbidden = fragmentation == Fragmentation.FORBIDDEN;
+        int discovery = forbidden ? PMTUDISC_PROBE : PMTUDISC_DONT;
+        if (v6) {
+            Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, discovery, "IPV6_MTU_DISCOVER");
+            Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_DONTFRAG, forbidden ? 1 : 0, "IPV6_DONTFRAG");
+        } else {
+            Descriptor.setOption(fd, IPPROTO_IP, IP_MTU_DISCOVER, discovery, "IP_MTU_DISCOVER");
+        }
+    }
+
+    /** As far as this process may. */
+    static void enlargeReceiveBuffer(int fd) throws PosixException {
+        sizeBuffer(fd, CappedBuffer.SO_RCVBUF, SO_RCVBUFFORCE, new ArrayList<>());
     }
 
     private static void sizeBuffer(int fd, int option, int forceOption, List<CappedBuffer> capped)
