@@ -249,6 +249,8 @@ public final class Daemon {
                 options.stateDirectory() == null ? configuration.system().stateDirectory() : options.stateDirectory();
         StateDirectory state =
                 new StateDirectory(Path.of(directory), configuration.cluster().localNodeId());
+        log.keepHistory(state.path());
+        log.remember("Corosync Cluster Engine " + Version.COROSYNC + " starting up");
         int status;
         try (Signals signals = new Signals(EnumSet.of(
                         ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP, ProcessSignal.USER_2));

@@ -44,6 +44,10 @@ public final class LogSinks implements NodeLog, AutoCloseable {
 
         record Plain(Level level, String text) implements Item {}
 
+        record Keep(HistoryFile history) implements Item {}
+
+        record Remember(long wallMillis, String text) implements Item {}
+
         record End() implements Item {}
     }
 
@@ -57,6 +61,9 @@ public final class LogSinks implements NodeLog, AutoCloseable {
     private final StringBuilder stderrText = new StringBuilder();
     private volatile LogRoutes routes = new LogRoutes(LoggingConfiguration.DEFAULT);
     private LogRoutes writerRoutes = routes;
+    private volatile boolean keepsHistory;
+    private @Nullable HistoryFile history;
+    private boolean hasHistoryFailed;
 
     /**
      * @param pid shown in the log file
@@ -85,6 +92,17 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         enqueue(new Item.Reopen());
     }
 
+    /** From now on what matters is kept in the node's history, too. */
+    public void keepHistory(Path stateDirectory) {
+        keepsHistory = true;
+        enqueue(new Item.Keep(new HistoryFile(stateDirectory)));
+    }
+
+    /** A line for the history alone. */
+    public void remember(String text) {
+        enqueue(new Item.Remember(System.currentTimeMillis(), text));
+    }
+
     /** A message from before the logging section was read: syslog only, without subsystem. */
     public void plainToSyslog(Level level, String text) {
         enqueue(new Item.Plain(level, text));
@@ -92,7 +110,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
 
     @Override
     public boolean isEnabled(Subsystem subsystem, Level level) {
-        return routes.isShown(subsystem, level);
+        return routes.isShown(subsystem, level) || (keepsHistory && HistoryFile.mayWant(subsystem, level));
     }
 
     /** Queues a line. */
@@ -156,7 +174,12 @@ public final class LogSinks implements NodeLog, AutoCloseable {
 
     private void handle(Item item) {
         switch (item) {
-            case Item.Line line -> writeLine(line.wallMillis, line.event);
+            case Item.Line line -> {
+                writeLine(line.wallMillis, line.event);
+                toHistory(line.wallMillis, line.event);
+            }
+            case Item.Keep keep -> history = keep.history;
+            case Item.Remember line -> toHistory(line.wallMillis, new LogEvent(0, Subsystem.MAIN, Level.NOTICE, line.text, List.of()));
             case Item.Apply apply -> {
                 flush();
                 closeFiles();
@@ -185,6 +208,20 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         }
         if (to.isInSyslog(event.subsystem(), event.level())) {
             toSyslog(to.facility(), event.level(), wallMillis, LineFormat.forSyslog(to.timestamp(), event));
+        }
+    }
+
+    /** A failure is told once, and each later line is tried. */
+    private void toHistory(long wallMillis, LogEvent event) {
+        try {
+            if (history != null) {
+                history.offer(wallMillis, event);
+            }
+        } catch (IOException e) {
+            if (!hasHistoryFailed) {
+                writeLine(wallMillis, new LogEvent(0, Subsystem.MAIN, Level.WARNING, "The history cannot be written: " + e.getMessage(), List.of()));
+            }
+            hasHistoryFailed = true;
         }
     }
 

@@ -1,0 +1,59 @@
+package org.quorate.daemon;
+
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.runtime.LoopPart;
+
+/** Tells the history every ten minutes how long the token has taken, from a look each minute. */
+final class TokenTimes implements LoopPart {
+    private static final long LOOK_NANOS = 60_000_000_000L;
+    private static final int LOOKS = 10;
+
+    private final Function<String, Map<String, CmapValue>> statistics;
+    private final Consumer<String> history;
+    private LongSummaryStatistics rotations = new LongSummaryStatistics();
+    private long nextNanos = -1;
+    private long sentAgain;
+
+    /** @param statistics the node's, by a prefix */
+    TokenTimes(Function<String, Map<String, CmapValue>> statistics, Consumer<String> history) {
+        this.statistics = statistics;
+        this.history = history;
+    }
+
+    @Override
+    public void afterInputs(long nowNanos) {
+        if (nextNanos >= 0 && nowNanos < nextNanos) {
+            return;
+        }
+        if (nextNanos >= 0) {
+            look();
+        }
+        nextNanos = nowNanos + LOOK_NANOS;
+    }
+
+    private void look() {
+        Map<String, CmapValue> now = statistics.apply("stats.srp.");
+        rotations.accept(number(now, "mtt_rx_token"));
+        if (rotations.getCount() == LOOKS) {
+            long total = number(now, "mcast_retx");
+            history.accept("Token rotation: " + Math.round(rotations.getAverage()) + " ms on average, " + rotations.getMax() + " ms in the worst minute; "
+                    + (total < sentAgain ? total : total - sentAgain) + " packets were sent again");
+            sentAgain = total;
+            rotations = new LongSummaryStatistics();
+        }
+    }
+
+    private static long number(Map<String, CmapValue> statistics, String name) {
+        return Objects.requireNonNull(statistics.get("stats.srp." + name)).asLong();
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        return nextNanos < 0 ? Long.MAX_VALUE : nextNanos;
+    }
+}
