@@ -141,7 +141,8 @@ training_node() {
 train() {
     ip link set lo up || fail "ip (iproute2) is needed to record the archives"
     training=$dist/training
-    rm -rf "$training"
+    # a virtual machine that starts from an archive records none
+    rm -rf "$training" "$dist/pmxcfs.aot"
     mkdir -p "$training/files"
     train_files &
     train_daemon
