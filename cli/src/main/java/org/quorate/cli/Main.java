@@ -47,12 +47,16 @@ import picocli.CommandLine.Command;
             "  pvecm       make and change a cluster of real machines, 'quorate pvecm --help'",
             "",
             "First steps: quorate up, quorate status, quorate kill 3, quorate down",
+            "What is wrong: quorate doctor, quorate history",
             "What happens if: quorate simulate --config /etc/corosync/corosync.conf --scenario FILE"
         },
         subcommands = {
             UpCommand.class,
             StatusCommand.class,
             LinksCommand.class,
+            DoctorCommand.class,
+            HistoryCommand.class,
+            ExplainCommand.class,
             NodeCommands.Start.class,
             NodeCommands.Stop.class,
             NodeCommands.Kill.class,

@@ -68,11 +68,11 @@ public final class LocalNode {
     }
 
     /** Where clients of corosync's protocol find this node, and nowhere else. */
-    Path clientSockets() {
+    public Path clientSockets() {
         return directory.resolve(CLIENT_SOCKETS);
     }
 
-    Path state() {
+    public Path state() {
         return directory.resolve("state");
     }
 

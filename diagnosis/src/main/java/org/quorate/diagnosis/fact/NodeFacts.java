@@ -45,7 +45,18 @@ public record NodeFacts(
     public static final String RING = "the engine's state";
     public static final String CONF = "corosync.conf";
     public static final String PROGRAMS = "processes";
+    public static final String HISTORY = "the history";
     public static final String TREE = "the cluster file system";
+
+    /** The reason for what has not answered. */
+    public static final String LATE = "no answer in time";
+
+    /** Of a node about which nothing could be found out. */
+    public static NodeFacts unknown(String host, long nowMs, String reason) {
+        return new NodeFacts(
+                0, host, "", nowMs, null, null, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), null, null, null, List.of(), List.of(),
+                Map.of(RING, reason, CONF, reason, PROGRAMS, reason));
+    }
 
     /** What the engine runs with; without one, what it would start with. */
     public Settings settings() {

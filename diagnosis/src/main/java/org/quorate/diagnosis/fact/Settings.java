@@ -1,15 +1,22 @@
 package org.quorate.diagnosis.fact;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The keys of a configuration with their defaults and derived values, without secrets. */
 public record Settings(Map<String, String> values) {
     public static final Settings NONE = new Settings(Map.of());
+
+    /** What may differ, and what an engine writes into its map itself. */
+    private static final Pattern OF_ONE_NODE = Pattern.compile(".*\\.(keyfile|nodeid|bindnetaddr|mcastaddr|crypto_model)");
 
     private static final int LINKS = 8;
     private static final int FIRST_PORT = 5405;
@@ -79,6 +86,30 @@ public record Settings(Map<String, String> values) {
     public long port(int link) {
         long given = number("totem.interface." + link + ".mcastport");
         return given == 0 ? FIRST_PORT + link : given;
+    }
+
+    /** The keys that all nodes should have alike, without the node list. */
+    public SortedMap<String, String> shared() {
+        SortedMap<String, String> shared = new TreeMap<>(values);
+        shared.keySet().removeIf(key -> !key.matches("(totem|quorum)\\..*") || OF_ONE_NODE.matcher(key).matches());
+        return shared;
+    }
+
+    /** The shared keys in which the two differ, and {@code nodelist} if that does; the version first. */
+    public List<String> differences(Settings other) {
+        Stream<String> keys = Stream.concat(shared().keySet().stream(), other.shared().keySet().stream())
+                .distinct()
+                .filter(key -> !text(key).equals(other.text(key)))
+                .sorted(Comparator.comparing((String key) -> !key.endsWith(".config_version")).thenComparing(String::length));
+        return Stream.concat(keys, Set.copyOf(nodes()).equals(Set.copyOf(other.nodes())) ? Stream.of() : Stream.of("nodelist")).toList();
+    }
+
+    /** The first few of these keys with their values, for people. */
+    public String quote(List<String> keys) {
+        return Words.all(keys.stream()
+                .limit(3)
+                .map(key -> key.equals("nodelist") ? "a list of " + nodes().size() + " nodes" : key + ' ' + values.getOrDefault(key, "not set"))
+                .toList());
     }
 
     public long version() {

@@ -1,0 +1,21 @@
+package org.quorate.cli;
+
+import picocli.CommandLine.Option;
+
+/** {@code --color}. */
+final class Colours {
+    @SuppressWarnings("ConstantField") // as they are typed
+    private enum When {
+        auto,
+        always,
+        never
+    }
+
+    @Option(names = "--color", paramLabel = "WHEN", description = "auto (on a terminal, unless NO_COLOR is set), always or never.")
+    private When when = When.auto;
+
+    boolean areOn() {
+        boolean isUnwanted = !System.getenv().getOrDefault("NO_COLOR", "").isEmpty() || "dumb".equals(System.getenv("TERM"));
+        return when == When.always || (when == When.auto && !isUnwanted && Repetition.isTerminal());
+    }
+}

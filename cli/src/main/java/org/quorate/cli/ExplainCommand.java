@@ -1,0 +1,35 @@
+package org.quorate.cli;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.Doctor;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Check;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate explain}. */
+@Command(name = "explain", description = "What a code of 'quorate doctor' means. Without a code: all of them.")
+final class ExplainCommand implements Callable<Integer> {
+    @Parameters(arity = "0..1", paramLabel = "CODE", description = "Such as QR-LINK-003.")
+    private @Nullable String code;
+
+    @Override
+    public Integer call() throws CommandFailure {
+        List<Check> checks = Doctor.checks().stream().sorted(Comparator.comparing(Check::code)).toList();
+        if (code == null) {
+            checks.forEach(check -> System.out.printf("%-14s %s%n", check.code(), check.title()));
+            return ExitCode.OK;
+        }
+        String wanted = code.toUpperCase(Locale.ROOT);
+        Check check = checks.stream()
+                .filter(each -> each.code().equals(wanted) || each.code().equals("QR-" + wanted))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "there is no code '" + Words.printable(wanted) + "'; 'quorate explain' lists all"));
+        System.out.println(check.code() + "  " + check.title() + "\n\n" + check.explanation());
+        return ExitCode.OK;
+    }
+}

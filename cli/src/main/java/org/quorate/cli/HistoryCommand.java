@@ -1,0 +1,60 @@
+package org.quorate.cli;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.cli.report.DoctorText;
+import org.quorate.diagnosis.DiagnosisJson;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.history.Story;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate history}. */
+@Command(name = "history", description = "What has happened to the cluster, from all nodes in one time line.")
+final class HistoryCommand implements Callable<Integer> {
+    private static final Pattern AGE = Pattern.compile("([0-9]{1,6})([smhd])");
+
+    @Mixin
+    private final Patient patient = new Patient();
+
+    @Mixin
+    private final Colours colours = new Colours();
+
+    @Option(names = "--since", paramLabel = "AGE", description = "How far back, such as 90s, 30m, 12h or 7d (default ${DEFAULT-VALUE}).")
+    private String since = "24h";
+
+    @Option(names = "--local", description = "Ask no other node.")
+    private boolean local;
+
+    @Option(names = "--json", description = "One JSON object instead of text.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws CommandFailure {
+        Duration age = age(since);
+        ClusterFacts cluster = patient.survey(!local).take(patient.nextBudget());
+        List<Story.Entry> entries = Story.of(cluster).stream().filter(entry -> cluster.nowMs() - entry.atMs() <= age.toMillis()).toList();
+        Map<Long, String> missing = Story.missing(cluster);
+        if (json) {
+            System.out.println(DiagnosisJson.history(entries, List.copyOf(missing.keySet())));
+        } else {
+            missing.forEach((id, why) -> System.err.println(Words.printable("quorate: the part of " + cluster.title(id) + " is unknown: " + why)));
+            System.out.print(entries.isEmpty() ? "Nothing is recorded for the last " + since + ".\n" : new DoctorText(colours.areOn()).story(entries, cluster.nowMs()));
+        }
+        return missing.containsKey(cluster.own().id()) ? ExitCode.ERROR : ExitCode.OK;
+    }
+
+    private static Duration age(String text) throws CommandFailure {
+        Matcher age = AGE.matcher(text);
+        if (!age.matches()) {
+            throw new CommandFailure(ExitCode.USAGE, "--since takes a number with s, m, h or d, such as 12h; not '" + Words.printable(text) + '\'');
+        }
+        return Duration.parse((age.group(2).equals("d") ? "P" : "PT") + text);
+    }
+}

@@ -1,0 +1,98 @@
+package org.quorate.cli;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.cli.playground.LocalNode;
+import org.quorate.cli.playground.Playground;
+import org.quorate.diagnosis.fact.Program;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.gather.Gatherer;
+import org.quorate.diagnosis.gather.MachineSurvey;
+import org.quorate.diagnosis.gather.PracticeSurvey;
+import org.quorate.diagnosis.gather.Site;
+import org.quorate.diagnosis.gather.Survey;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that say which cluster is looked at: the machine's own, or one of {@code quorate up}. */
+final class Patient {
+    private static final long ASKING_MS = 4400;
+    /** On a machine so slow that the start has taken the time, a late answer is worth more than none. */
+    private static final long LEAST_ASKING_MS = 3000;
+
+    @Option(
+            names = "--node",
+            paramLabel = "N",
+            description = "As node N of the local cluster made by 'quorate up'. Default: the machine's own node if it belongs to a cluster.")
+    private @Nullable Integer node;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The machine's corosync.conf, if its engine is started with another than /etc/corosync/corosync.conf.")
+    private @Nullable Path conf;
+
+    @Mixin
+    private final LocalCluster local = new LocalCluster();
+
+    private final SortedMap<Long, Gatherer> gatherers = new TreeMap<>();
+    private @Nullable Gatherer own;
+    private long ownId;
+    private boolean hasAsked;
+
+    Survey survey() throws CommandFailure {
+        return survey(true);
+    }
+
+    /** @param asksOthers those of a local cluster are always looked at */
+    Survey survey(boolean asksOthers) throws CommandFailure {
+        Gatherer gatherer = gatherer();
+        return gatherers.isEmpty()
+                ? new MachineSurvey(gatherer, asksOthers)
+                : new PracticeSurvey(gatherers, ownId, local.isChosen() ? " --dir " + Words.quoted(local.directory().toString()) : "");
+    }
+
+    /** Of the node that asks. */
+    Gatherer gatherer() throws CommandFailure {
+        if (own == null) {
+            own = isPractice() ? ofPlayground() : new Gatherer(conf == null ? Site.machine() : Site.machine(conf.toAbsolutePath()));
+        }
+        return own;
+    }
+
+    private boolean isPractice() throws CommandFailure {
+        return node != null || local.isChosen() || (conf == null && !MachineCluster.here().exists() && local.openPlayground() != null);
+    }
+
+    private Gatherer ofPlayground() throws CommandFailure {
+        Playground playground = local.playground();
+        ownId = (node == null ? local.firstRunning() : LocalCluster.node(playground, node)).id();
+        playground.nodes().forEach(each -> gatherers.put((long) each.id(), new Gatherer(site(each))));
+        return Objects.requireNonNull(gatherers.get(ownId));
+    }
+
+    private static Site site(LocalNode node) {
+        Supplier<Map<String, Long>> pids = () -> {
+            Map<String, Long> running = new TreeMap<>();
+            node.process().ifPresent(process -> running.put(Program.ENGINE, process.pid()));
+            node.files().process().ifPresent(process -> running.put(Program.FILES, process.pid()));
+            return running;
+        };
+        return new Site(node.configuration(), node.files().mount(), node.files().database(), new Site.Practice(node.name(), node.clientSockets(), node.state(), pids));
+    }
+
+    /** For asking, so that the answer is there within five seconds: the first one of the process's start. */
+    Duration nextBudget() {
+        long spentMs = hasAsked ? 0 : Gatherer.processAgeMs();
+        hasAsked = true;
+        return Duration.ofMillis(Math.max(ASKING_MS - spentMs, LEAST_ASKING_MS));
+    }
+}

@@ -1,0 +1,112 @@
+package org.quorate.cli.report;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.Doctor;
+import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.fact.Answer;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Link;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.Ring;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.history.Story;
+
+/** The doctor's report and the history, for people. */
+public final class DoctorText {
+    private static final String INDENT = " ".repeat(9);
+
+    private final boolean coloured;
+    private final StringBuilder text = new StringBuilder();
+
+    public DoctorText(boolean coloured) {
+        this.coloured = coloured;
+    }
+
+    /** @param withNodes a line for each node first */
+    public String of(ClusterFacts cluster, Report report, boolean withNodes) {
+        if (withNodes) {
+            cluster.answers().forEach(answer -> line(Words.printable("%-24s %s".formatted(cluster.title(answer.id()), state(cluster, answer)))));
+            line("");
+        }
+        Stream.concat(report.findings().stream(), report.notes().stream()).forEach(this::finding);
+        report.unknown().forEach(what -> line("UNKNOWN  " + what));
+        if (!report.unknown().isEmpty()) {
+            line("");
+        }
+        line(summary(cluster, report));
+        return text.toString();
+    }
+
+    private static String state(ClusterFacts cluster, Answer answer) {
+        NodeFacts facts = answer.facts();
+        if (facts == null) {
+            return "unknown" + (cluster.isIn(answer.id()) ? ", but in the ring" : "");
+        }
+        Ring ring = facts.ring();
+        if (ring == null) {
+            return facts.unknown().containsKey(NodeFacts.RING) ? "unknown" : "no engine";
+        }
+        return "ring " + ring.id() + " of " + ring.members().size() + (ring.quorate() ? ", quorate, " : ", no quorum, ")
+                + ring.links().stream().filter(Link::connected).count() + " of " + Words.count(ring.links().size(), "link") + " up";
+    }
+
+    private void finding(Finding finding) {
+        line(painted(finding.severity(), "%-8s".formatted(finding.severity())) + ' ' + finding.headline() + " [" + finding.code() + ']');
+        String label = "why: ";
+        for (String evidence : finding.evidence()) {
+            line(INDENT + label + evidence);
+            label = "     ";
+        }
+        line(INDENT + "do:  " + finding.advice());
+        if (!finding.command().isEmpty()) {
+            line(INDENT + "     " + finding.command());
+        }
+        line("");
+    }
+
+    private static String summary(ClusterFacts cluster, Report report) {
+        long failures = report.findings().stream().filter(each -> each.severity() == Severity.FAILURE).count();
+        String looked = Words.count(Doctor.checks().size(), "check") + " on " + cluster.nodes().size() + " of " + Words.count(cluster.answers().size(), "node");
+        if (!report.findings().isEmpty()) {
+            return Words.count(failures, "failure") + ", " + Words.count(report.findings().size() - failures, "warning") + " (" + looked + "). More: quorate explain " + report.findings().getFirst().code();
+        }
+        return (report.unknown().isEmpty() ? "All is well" : "Nothing wrong was found, but not all could be seen") + " (" + looked + ").";
+    }
+
+    /** Under a line for each day. */
+    public String story(List<Story.Entry> entries, long nowMs) {
+        LocalDate day = LocalDate.MIN;
+        for (Story.Entry entry : entries) {
+            ZonedDateTime at = Instant.ofEpochMilli(entry.atMs()).atZone(ZoneId.systemDefault());
+            if (!at.toLocalDate().equals(day)) {
+                day = at.toLocalDate();
+                line(DateTimeFormatter.ofPattern("EEEE, uuuu-MM-dd", Locale.US).format(at));
+            }
+            String mark = entry.severity() == Severity.NOTE ? " " : painted(entry.severity(), "!");
+            line("  %s  %11s %s %s".formatted(DateTimeFormatter.ofPattern("HH:mm:ss").format(at), Words.duration(nowMs - entry.atMs()) + " ago", mark, entry.text()));
+        }
+        return text.toString();
+    }
+
+    private String painted(Severity severity, String word) {
+        int colour = switch (severity) {
+            case FAILURE -> 31;
+            case WARNING -> 33;
+            case NOTE -> 36;
+        };
+        return coloured ? "\u001b[1;" + colour + 'm' + word + "\u001b[0m" : word;
+    }
+
+    private void line(String line) {
+        text.append(line).append('\n');
+    }
+}

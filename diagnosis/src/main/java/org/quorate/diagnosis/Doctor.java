@@ -1,0 +1,107 @@
+package org.quorate.diagnosis;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.Answer;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.finding.Examination;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Runs every check over the facts of a cluster. */
+public final class Doctor {
+    private static final String CHECKS = "org/quorate/diagnosis/check";
+
+    private static final class Found {
+        static final List<Check> ALL = find();
+    }
+
+    private Doctor() {}
+
+    /** In the order in which they run. */
+    public static List<Check> checks() {
+        return Found.ALL;
+    }
+
+    /** @param everyNodeMustAnswer else a node that cannot be asked is only listed as unknown */
+    public static Report examine(ClusterFacts cluster, boolean everyNodeMustAnswer) {
+        Examination exam = new Examination(cluster, everyNodeMustAnswer, ZoneId.systemDefault());
+        List<String> unknown = unknown(cluster);
+        boolean isComplete = cluster.own().facts().unknown().isEmpty();
+        for (Check check : checks()) {
+            try {
+                exam.run(check);
+            } catch (RuntimeException e) {
+                // facts of another node may be anything, and the other checks may still help
+                unknown.add(Words.printable("the check " + check.code() + " has failed: " + e));
+                isComplete = false;
+            }
+        }
+        Map<Boolean, List<Finding>> isNote = exam.findings().stream().collect(Collectors.partitioningBy(each -> each.severity() == Severity.NOTE));
+        List<Finding> findings = isNote.getOrDefault(false, List.of());
+        Report.Status status;
+        if (findings.isEmpty()) {
+            status = isComplete ? Report.Status.WELL : Report.Status.UNKNOWN;
+        } else {
+            status = findings.getFirst().severity() == Severity.FAILURE ? Report.Status.FAILURE : Report.Status.WARNING;
+        }
+        return new Report(status, findings, isNote.getOrDefault(true, List.of()), unknown);
+    }
+
+    private static List<String> unknown(ClusterFacts cluster) {
+        List<String> lines = new ArrayList<>();
+        for (Answer answer : cluster.answers()) {
+            String node = cluster.title(answer.id());
+            if (answer.facts() == null) {
+                lines.add("how " + node + " sees itself: " + answer.failure());
+            } else {
+                answer.facts().unknown().forEach((what, why) -> lines.add(what + " of " + node + ": " + why));
+            }
+        }
+        lines.replaceAll(Words::printable);
+        return lines;
+    }
+
+    private static List<Check> find() {
+        try {
+            List<Check> checks = new ArrayList<>();
+            for (String file : classFiles()) {
+                if (file.matches("\\w+\\.class") && !file.equals("package-info.class")) {
+                    Class<?> type = Class.forName(CHECKS.replace('/', '.') + '.' + file.replace(".class", ""));
+                    if (Check.class.isAssignableFrom(type)) {
+                        checks.add(type.asSubclass(Check.class).getConstructor().newInstance());
+                    }
+                }
+            }
+            checks.sort(Comparator.comparing(Check::stage).thenComparing(Check::code));
+            return List.copyOf(checks);
+        } catch (IOException | ReflectiveOperationException | URISyntaxException e) {
+            throw new IllegalStateException("the checks cannot be loaded: " + e, e);
+        }
+    }
+
+    private static List<String> classFiles() throws IOException, URISyntaxException {
+        Path home = Path.of(Doctor.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        if (Files.isDirectory(home)) {
+            try (Stream<Path> files = Files.list(home.resolve(CHECKS))) {
+                return files.map(file -> String.valueOf(file.getFileName())).toList();
+            }
+        }
+        try (JarFile jar = new JarFile(home.toFile())) {
+            return jar.stream().map(JarEntry::getName).filter(name -> name.startsWith(CHECKS + '/')).map(name -> name.substring(CHECKS.length() + 1)).toList();
+        }
+    }
+}

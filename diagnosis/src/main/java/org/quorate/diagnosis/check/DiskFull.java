@@ -1,0 +1,44 @@
+package org.quorate.diagnosis.check;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.quorate.diagnosis.fact.Disk;
+import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.finding.Commands;
+import org.quorate.diagnosis.finding.Examination;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Stage;
+
+/** The disk under the state is full. */
+public final class DiskFull extends Check {
+private static final long FULL_BYTES = 16L << 20;
+private static final long LOW_BYTES = 256L << 20;
+
+    public DiskFull() {
+        super("QR-DISK-001", Stage.STANDSTILL, "The disk under the state is full", """
+                The engine stores a number for each new ring, and ends if it cannot. The file system ends when it
+                cannot store a change. Less than 16 MiB is a failure, less than 256 MiB and 2 % a warning.
+                """);
+    }
+
+    @Override
+    public void examine(Examination exam) {
+for (Node node : exam.nodes()) {
+    Set<String> told = new HashSet<>();
+    for (Disk disk : node.facts().disks()) {
+        boolean isLow = disk.freeBytes() < LOW_BYTES && disk.freeBytes() < disk.totalBytes() / 50;
+        if (isLow && !disk.readOnly() && told.add(disk.mount())) {
+            boolean isFull = disk.freeBytes() < FULL_BYTES;
+            exam.report(isFull ? Severity.FAILURE : Severity.WARNING, node.id(), "the disk under " + disk.directory() + " on " + node + " is " + (isFull ? "full" : "nearly full"))
+                    .because(disk.mount() + " has " + (disk.freeBytes() >> 20) + " of " + (disk.totalBytes() >> 20) + " MiB free")
+                    .remedy("Make room there. This lists what takes most.", exam.commands().on(node.id(), "du -ahx " + Words.quoted(Commands.absolute(disk.mount())) + " | sort -h | tail -n 20"));
+        }
+    }
+}
+
+    }
+
+
+}

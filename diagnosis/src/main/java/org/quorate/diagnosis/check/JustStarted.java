@@ -1,0 +1,78 @@
+package org.quorate.diagnosis.check;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.Link;
+import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.Program;
+import org.quorate.diagnosis.fact.Ring;
+import org.quorate.diagnosis.fact.Tree;
+import org.quorate.diagnosis.fact.Unit;
+import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.finding.Examination;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Stage;
+import org.quorate.diagnosis.finding.Subject;
+
+/** A node is starting or stopping. */
+public final class JustStarted extends Check {
+private static final long SETTLING_MS = 15_000;
+
+    public JustStarted() {
+        super("QR-NODE-001", Stage.TRANSITION, "A node is starting or stopping", """
+                Its engine has run for less than 15 seconds, or systemd is starting or stopping it. Links and
+                membership take a moment, so nothing is said about them yet.
+                """);
+    }
+
+    @Override
+    public void examine(Examination exam) {
+for (Node node : exam.nodes()) {
+    boolean isYoung = isYoung(node, Program.ENGINE);
+    boolean isChanging = isChanging(node, Unit.ENGINE);
+    if ((isYoung || isChanging) && !isSettled(exam, node)) {
+        exam.report(Severity.NOTE, node.id(), node + " is starting or stopping")
+                .explains(Subject.node(node.id()))
+                .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
+    } else if (isYoung || isChanging(node, Unit.FILES) || isYoung(node, Program.FILES)) {
+        reportFiles(exam, node);
+    }
+}
+    }
+
+/** Not one that fails and is started again and again. */
+private static boolean isChanging(Node node, String unit) {
+    return node.facts().unit(unit)
+            .filter(each -> each.result().equals("success"))
+            .filter(each -> each.state().endsWith("activating") ? each.ageMs() < 2 * SETTLING_MS : each.ageMs() < 2000)
+            .isPresent();
+}
+
+private static boolean isYoung(Node node, String program) {
+    return node.facts().program(program).filter(each -> each.ageMs() < SETTLING_MS && !each.stopped()).isPresent();
+}
+
+private static boolean isSettled(Examination exam, Node node) {
+    return node.facts().isQuorate()
+            && node.facts().links().stream().allMatch(Link::connected)
+            && exam.nodes().stream().allMatch(other -> sees(other, node.id()));
+}
+
+private static boolean sees(Node other, long id) {
+    Ring ring = other.facts().ring();
+    return ring == null || (ring.members().contains(id) && ring.links().stream().allMatch(link -> link.node() != id || link.connected()));
+}
+
+private static void reportFiles(Examination exam, Node node) {
+    Tree tree = node.facts().tree();
+    boolean isInGroup = exam.nodes().stream()
+            .flatMap(each -> Stream.ofNullable(each.facts().ring()))
+            .allMatch(ring -> ring.groups().getOrDefault(Ring.TREE_GROUP, List.of()).contains(node.id()));
+    if (tree != null && !(tree.state() == Tree.State.WRITABLE && isInGroup)) {
+        exam.report(Severity.NOTE, node.id(), "the file system of " + node + " is starting or stopping")
+                .explains(Subject.files(node.id()))
+                .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
+    }
+}
+
+}

@@ -1,0 +1,39 @@
+package org.quorate.diagnosis.check;
+
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.finding.Dissent;
+import org.quorate.diagnosis.finding.Draft;
+import org.quorate.diagnosis.finding.Examination;
+import org.quorate.diagnosis.finding.Stage;
+import org.quorate.diagnosis.finding.Subject;
+
+/** Nodes have different ports. */
+public final class OtherPort extends Check {
+
+
+    public OtherPort() {
+        super("QR-CONF-007", Stage.CONFIGURATION, "Nodes have different ports", """
+                All nodes send to the port on which they listen themselves: mcastport, or 5405 and the link's
+                number.
+                """);
+    }
+
+    @Override
+    public void examine(Examination exam) {
+for (Dissent dissent : Dissent.aboutConf(exam, OtherPort::ports)) {
+    Settings own = dissent.node().facts().written();
+    Settings model = dissent.model().facts().written();
+    if (own.links().equals(model.links())) {
+        Draft draft = dissent.blameConf(exam, "port");
+        own.links().stream().filter(link -> own.port(link) != model.port(link)).forEach(link -> draft.explains(Subject.link(dissent.node().id(), link)));
+    }
+}
+    }
+
+private static String ports(Settings conf) {
+    return Words.all(conf.links().stream().map(link -> conf.port(link) + " on link " + link).toList());
+}
+
+}

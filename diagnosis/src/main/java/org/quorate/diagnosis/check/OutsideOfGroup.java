@@ -1,0 +1,48 @@
+package org.quorate.diagnosis.check;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.Program;
+import org.quorate.diagnosis.fact.Ring;
+import org.quorate.diagnosis.fact.Tree;
+import org.quorate.diagnosis.fact.Unit;
+import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.finding.Examination;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Stage;
+import org.quorate.diagnosis.finding.Subject;
+
+/** A node's file system is not in the group. */
+public final class OutsideOfGroup extends Check {
+
+
+    public OutsideOfGroup() {
+        super("QR-FS-002", Stage.SYMPTOM, "A node's file system is not in the group", """
+                The node is in the ring and its file system runs, but it takes no part in the replication: it was
+                started in local mode (pmxcfs -l), or has lost its engine. What is written there in local mode can
+                replace the cluster's files later.
+                """);
+    }
+
+    @Override
+    public void examine(Examination exam) {
+for (Node node : exam.nodes()) {
+    Ring ring = node.facts().ring();
+    Tree tree = node.facts().tree();
+    boolean runs = tree != null && List.of(Tree.State.WRITABLE, Tree.State.READ_ONLY).contains(tree.state()) && !tree.settings().nodes().isEmpty();
+    if (runs && ring != null && !ring.groups().getOrDefault(Ring.TREE_GROUP, List.of()).contains(node.facts().nodeId()) && !exam.isExplained(Subject.files(node.id()))) {
+        String end = node.facts().program(Program.FILES)
+                .filter(_ -> node.facts().unit(Unit.FILES).filter(Unit::isActive).isEmpty())
+                .map(files -> "kill " + files.pid() + " && tail --pid " + files.pid() + " -f /dev/null && ")
+                .orElse("");
+        exam.report(Severity.FAILURE, node.id(), "the file system of " + node + " takes no part in the cluster's")
+                .because("the node is not in the group " + Ring.TREE_GROUP + (end.isEmpty() ? "" : ", and its pmxcfs was started by hand"))
+                .explains(Subject.files(node.id()))
+                .remedy("Restart it as a service.", exam.cluster().practice() != null ? exam.commands().engine("restart", node) : exam.commands().on(node.id(), end + "systemctl restart pve-cluster"));
+    }
+}
+
+    }
+
+
+}

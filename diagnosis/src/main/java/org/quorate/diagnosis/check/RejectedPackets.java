@@ -1,0 +1,51 @@
+package org.quorate.diagnosis.check;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.diagnosis.fact.Event;
+import org.quorate.diagnosis.fact.Link;
+import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.finding.Examination;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Stage;
+import org.quorate.diagnosis.finding.Subject;
+
+/** A node's packets are rejected. */
+public final class RejectedPackets extends Check {
+
+
+    private static final String COMPARE = "sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf";
+
+    public RejectedPackets() {
+        super("QR-CONF-014", Stage.SYMPTOM, "A node's packets are rejected", """
+                Packets from a node whose link is down fail authentication here, or come from an address that is not
+                listed for it. Its key, cipher or node list is another. This is told from the log where the files
+                could not be compared, or are equal: then an engine still has an old key.
+                """);
+    }
+
+    @Override
+    public void examine(Examination exam) {
+Set<Long> told = new HashSet<>();
+for (Node node : exam.nodes()) {
+    Set<String> sources = node.facts().recent(Event.Kind.REJECTED, Duration.ofSeconds(90)).stream().map(Event::text).collect(Collectors.toSet());
+    for (Link link : node.facts().links()) {
+        boolean isNew = !exam.isExplained(node.id(), link.node(), link.link()) && !told.contains(link.node());
+        if (!link.connected() && sources.contains(link.remote()) && isNew && (!exam.isOut(node.id()) || exam.isOut(link.node()) || exam.nodes().size() == 1)) {
+            told.add(link.node());
+            exam.report(Severity.FAILURE, link.node(), node + " rejects the packets of " + exam.cluster().title(link.node()))
+                    .because("packets from " + link.remote() + " arrive, and cannot be opened or are not its own")
+                    .explains(Subject.node(link.node()))
+                    .remedy("Give both the same key and corosync.conf, and restart the engine that had others. This compares them.",
+                            exam.commands().on(node.id(), COMPARE), exam.commands().on(link.node(), COMPARE));
+        }
+    }
+}
+
+    }
+
+
+}

@@ -1,0 +1,137 @@
+package org.quorate.diagnosis.gather;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.quorate.base.IpAddress;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.config.file.ConfigurationFiles;
+import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.key.EffectiveValue;
+import org.quorate.config.reading.ConfigurationReader;
+import org.quorate.config.reading.ConfigurationResult;
+import org.quorate.diagnosis.fact.Conf;
+import org.quorate.diagnosis.fact.Settings;
+
+/** corosync.conf, and what the engine would make of it on this machine. */
+final class ConfSource {
+    private static final int FINGERPRINT_BYTES = 6;
+
+    /** @param localId 0 if no engine would start */
+    record Reading(Conf conf, long localId) {}
+
+    private ConfSource() {}
+
+    /** Without asking for names, so it does not hang. */
+    static Settings settings(Path file) {
+        return parse(file.toString(), new ReadOnlyMachine(null, null));
+    }
+
+    static Settings settings(String text) {
+        String nowhere = "/dev/null/corosync.conf";
+        return parse(nowhere, ReadOnlyMachine.with(nowhere, text.getBytes(UTF_8)));
+    }
+
+    private static Settings parse(String file, HostEnvironment host) {
+        try {
+            return settings(ConfigurationFiles.load(file, host));
+        } catch (ConfSyntaxException toldByRead) {
+            return Settings.NONE;
+        }
+    }
+
+    static Settings settings(Cmap map) {
+        Map<String, String> values = new TreeMap<>();
+        // the device reads its own keys, which are not described
+        map.withPrefix("quorum.device.").forEach((key, value) -> values.put(key, value.text()));
+        for (EffectiveValue value : EffectiveValue.allOf(map)) {
+            if (value.text() != null) {
+                values.put(value.path(), value.text());
+            }
+        }
+        return new Settings(values);
+    }
+
+    static Optional<Reading> read(Site site) throws IOException {
+        if (Files.notExists(site.conf())) {
+            return Optional.empty();
+        }
+        // what this user may not read is unknown, not wrong
+        Files.newInputStream(site.conf()).close();
+        Settings settings = settings(site.conf());
+        String fingerprint = settings.isEncrypted() ? fingerprint(site, settings) : "";
+        Site.Practice practice = site.practice();
+        ReadOnlyMachine machine = practice == null
+                ? new ReadOnlyMachine(null, null)
+                : new ReadOnlyMachine(practice.state().toString(), practice.name());
+        ConfigurationResult result = ConfigurationReader.read(site.conf().toString(), machine);
+        Conf conf = new Conf(
+                site.conf().toString(),
+                Files.getLastModifiedTime(site.conf()).toMillis(),
+                settings,
+                result instanceof ConfigurationResult.Refused refused ? refused.text().strip() : "",
+                resolved(settings, machine),
+                fingerprint);
+        return Optional.of(new Reading(
+                conf,
+                result instanceof ConfigurationResult.Accepted accepted
+                        ? Integer.toUnsignedLong(accepted.configuration().cluster().localNodeId())
+                        : 0));
+    }
+
+    private static Map<String, String> resolved(Settings settings, HostEnvironment machine) {
+        String families = settings.text("totem.ip_version");
+        boolean prefersV6 = families.startsWith("ipv6");
+        Map<String, String> resolved = new TreeMap<>();
+        for (Settings.Listed node : settings.nodes()) {
+            for (String name : node.addresses().values()) {
+                resolved.put(
+                        name,
+                        machine.resolve(name).stream()
+                                .filter(address -> families.contains("-") || address.isV6() == prefersV6)
+                                .min(Comparator.comparing(address -> address.isV6() != prefersV6))
+                                .map(ConfSource::numeric)
+                                .orElse(""));
+            }
+        }
+        return resolved;
+    }
+
+    /** Without a scope, which means nothing to other machines. */
+    static String numeric(IpAddress address) {
+        return IpAddress.ofBytes(address.toBytes()).toString();
+    }
+
+    private static String fingerprint(Site site, Settings settings) throws IOException {
+        Path file = Path.of(settings.text("totem.keyfile"));
+        if (!Files.isRegularFile(file) || hasOwnKey(site)) {
+            return "";
+        }
+        try (InputStream key = Files.newInputStream(file)) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update("quorate key fingerprint".getBytes(UTF_8));
+            // the engine uses no more of it
+            return HexFormat.of().formatHex(digest.digest(key.readNBytes(4096)), 0, FINGERPRINT_BYTES);
+        } catch (NoSuchAlgorithmException everyJavaHasIt) {
+            throw new IllegalStateException(everyJavaHasIt);
+        }
+    }
+
+    /** A key that somebody has typed may be guessed from its fingerprint. */
+    private static boolean hasOwnKey(Site site) throws IOException {
+        return Pattern.compile("(?m)^\\s*key\\s*:").matcher(Files.readString(site.conf(), ISO_8859_1)).find();
+    }
+}

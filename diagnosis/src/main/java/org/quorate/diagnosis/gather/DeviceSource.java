@@ -1,0 +1,54 @@
+package org.quorate.diagnosis.gather;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.Future;
+import org.quorate.diagnosis.fact.QuorumDevice;
+import org.quorate.diagnosis.fact.Settings;
+
+/** The way to the quorum device's server, and this node's certificate for it. */
+final class DeviceSource {
+    private static final int USUAL_PORT = 5403;
+    private static final Path STORE = Path.of("/etc/corosync/qdevice/net/nssdb");
+
+    private DeviceSource() {}
+
+    /** @param isAlive whether the device has its server; then that is not troubled with a connection, which it would log */
+    static QuorumDevice read(Settings settings, boolean isAlive, Budget budget) throws IOException {
+        String host = settings.text("quorum.device.net.host");
+        long given = settings.number("quorum.device.net.port");
+        int port = given < 1 || given > 0xFFFF ? USUAL_PORT : (int) given;
+        Future<Long> ends = Budget.begin("certificate", () -> certificateEndsMs(budget));
+        return new QuorumDevice(host, port, isAlive ? "" : obstacle(host, port, budget), budget.await(ends));
+    }
+
+    private static String obstacle(String host, int port, Budget budget) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(host, port), budget.less(100).leftMs());
+            return "";
+        } catch (IOException e) {
+            return e instanceof java.net.UnknownHostException ? "the name is not known" : String.valueOf(e.getMessage());
+        }
+    }
+
+    private static long certificateEndsMs(Budget budget) throws IOException, CertificateException {
+        if (!Files.isDirectory(STORE)) {
+            return 0;
+        }
+        String pem = Tool.output(budget, "certutil", "-L", "-a", "-n", "Cluster Cert", "-d", STORE.toString());
+        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8))).stream()
+                .mapToLong(each -> ((X509Certificate) each).getNotAfter().toInstant().toEpochMilli())
+                .max()
+                .orElse(0);
+    }
+}

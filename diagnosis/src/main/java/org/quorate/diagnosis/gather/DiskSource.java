@@ -1,0 +1,67 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.diagnosis.fact.Disk;
+import org.quorate.posix.process.Accounts;
+
+/** The disks under a node's state. A small file is written to each, at most every ten seconds while that is quick. */
+final class DiskSource {
+    private static final long QUICK_MS = 500;
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final String PROBE = "dd if=/dev/zero of=\"$0\" bs=512 count=1 conv=fsync; status=$?; rm -f \"$0\"; exit $status";
+    private static final Pattern TOOK = Pattern.compile("copied, ([0-9.e-]+) s");
+
+    private record Tried(long syncMs, Budget holds) {}
+
+    private final Map<Path, Tried> tried = new ConcurrentHashMap<>();
+
+    List<Disk> read(List<Path> directories, Budget budget) throws IOException {
+        List<Future<Disk>> asked = directories.stream()
+                .filter(Files::isDirectory)
+                .map(directory -> Budget.begin("disk", () -> disk(directory, budget.less(150))))
+                .toList();
+        List<Disk> disks = new ArrayList<>();
+        for (Future<Disk> disk : asked) {
+            disks.add(budget.await(disk));
+        }
+        return disks;
+    }
+
+    private Disk disk(Path directory, Budget budget) throws IOException {
+        KernelFiles.Mounted mount = KernelFiles.mountOf(directory.toRealPath());
+        File file = directory.toFile();
+        // root may use the reserve, too
+        long free = Accounts.effectiveUser() == 0 ? file.getFreeSpace() : file.getUsableSpace();
+        boolean canTry = !mount.readOnly() && free > 0 && Files.isWritable(directory);
+        return new Disk(directory.toString(), mount.point(), free, file.getTotalSpace(), mount.readOnly(), canTry ? syncMs(directory, budget) : -1);
+    }
+
+    private long syncMs(Path directory, Budget budget) throws IOException {
+        Tried last = tried.get(directory);
+        if (last != null && !last.holds.isOver()) {
+            return last.syncMs;
+        }
+        long syncMs = budget.leftMs();
+        try {
+            // by dd's own clock: starting it may take longer on a busy machine
+            Matcher took = TOOK.matcher(Tool.output(budget, "sh", "-c", "exec 2>&1; " + PROBE, directory.resolve(".doctor").toString()));
+            syncMs = took.find() ? Math.round(1000 * Double.parseDouble(took.group(1))) : -1;
+            tried.put(directory, new Tried(syncMs, Budget.of(syncMs < QUICK_MS ? PAUSE : Duration.ZERO)));
+        } catch (Budget.Late hangs) {
+            // a process that waits for a disk cannot be ended, and they are not to pile up
+            tried.put(directory, new Tried(syncMs, Budget.of(PAUSE)));
+        }
+        return syncMs;
+    }
+}

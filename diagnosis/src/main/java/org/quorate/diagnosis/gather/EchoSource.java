@@ -1,0 +1,132 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.quorate.base.IpAddress;
+import org.quorate.diagnosis.fact.Echo;
+import org.quorate.posix.Errno;
+import org.quorate.posix.PosixException;
+import org.quorate.posix.net.EchoSocket;
+
+/** Measures the ways to other nodes by ICMP: in half a second, with some 80 packets each. */
+final class EchoSource {
+    private static final int ROUNDS = 50;
+    private static final int ROUND_MS = 8;
+    private static final int PATIENCE_MS = 300;
+    /** Beside the interface's own. */
+    private static final List<Integer> SIZES = List.of(9000, 1500, 1492, 1450, 1420, 1400, 1300, 1280, 576);
+
+    private static final int TRIES_OF_A_SIZE = 3;
+    private static final int MAX_PACKET_BYTES = 65_000;
+
+    /** One request. The size is 0 for a small one. */
+    private record Request(Way way, int size) {}
+
+    private final List<Way> ways;
+    private final Map<IpAddress, EchoSocket> sockets = new HashMap<>();
+    private final List<Request> requests = new ArrayList<>();
+    private final Map<Integer, Long> roundTrips = new HashMap<>();
+
+    private EchoSource(List<Way> ways) {
+        this.ways = ways;
+    }
+
+    static List<Echo> read(List<Way> ways, Budget budget) throws IOException, InterruptedException {
+        EchoSource source = new EchoSource(ways);
+        try {
+            source.open();
+            source.exchange(budget);
+        } finally {
+            source.sockets.values().forEach(EchoSocket::close);
+        }
+        return ways.stream().map(source::echo).toList();
+    }
+
+    private void open() throws IOException {
+        long mark = java.util.concurrent.ThreadLocalRandom.current().nextLong();
+        for (Way way : ways) {
+            try {
+                if (!sockets.containsKey(way.from())) {
+                    sockets.put(way.from(), EchoSocket.open(way.from(), mark));
+                }
+            } catch (PosixException e) {
+                throw e.errno() == Errno.EPERM ? new IOException("only root may send echo requests", e) : e;
+            }
+        }
+    }
+
+    private void exchange(Budget budget) throws InterruptedException {
+        Budget sending = budget.less(PATIENCE_MS + 100);
+        for (int round = 0; round < ROUNDS && !ways.isEmpty() && !sending.isOver(); round++) {
+            for (Way way : ways) {
+                send(way, 0);
+                List<Integer> sizes = sizes(way);
+                if (round < TRIES_OF_A_SIZE * sizes.size()) {
+                    send(way, sizes.get(round % sizes.size()));
+                }
+            }
+            receive();
+        }
+        Budget waiting = Budget.of(Duration.ofMillis(PATIENCE_MS));
+        while (roundTrips.size() < requests.size() && !waiting.isOver()) {
+            receive();
+        }
+    }
+
+    private static List<Integer> sizes(Way way) {
+        int largest = Math.min(way.mtu(), MAX_PACKET_BYTES);
+        return Stream.concat(Stream.of(largest), SIZES.stream().filter(size -> size < largest)).toList();
+    }
+
+    /** One that the kernel does not take counts as lost. */
+    private void send(Way way, int size) {
+        int _ = Objects.requireNonNull(sockets.get(way.from())).send(way.to(), requests.size(), size);
+        requests.add(new Request(way, size));
+    }
+
+    private void receive() throws InterruptedException {
+        Thread.sleep(ROUND_MS);
+        for (EchoSocket socket : sockets.values()) {
+            for (EchoSocket.Reply reply = socket.receive(); reply != null; reply = socket.receive()) {
+                roundTrips.putIfAbsent(reply.number(), reply.roundTripMicros());
+            }
+        }
+    }
+
+    private Echo echo(Way way) {
+        List<Long> times = new ArrayList<>();
+        int sent = 0;
+        int passing = 0;
+        for (int number = 0; number < requests.size(); number++) {
+            Request request = requests.get(number);
+            Long time = roundTrips.get(number);
+            if (!request.way().equals(way)) {
+                continue;
+            }
+            sent += request.size() == 0 ? 1 : 0;
+            if (time != null && request.size() == 0) {
+                times.add(time);
+            } else if (time != null) {
+                passing = Math.max(passing, request.size());
+            }
+        }
+        Collections.sort(times);
+        int count = times.size();
+        return new Echo(
+                way.node(),
+                way.link(),
+                sent,
+                count,
+                count == 0 ? 0 : times.get(count / 2),
+                count == 0 ? 0 : times.get(3 * count / 4) - times.get(count / 4),
+                sizes(way).getFirst(),
+                passing);
+    }
+}

@@ -1,0 +1,60 @@
+package org.quorate.diagnosis.gather;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.Event;
+import org.quorate.diagnosis.fact.NodeFacts;
+
+/** Facts as nodes send them. Members that a release does not know are ignored, and those that it misses are empty. */
+public final class FactsJson {
+    public static final ObjectMapper MAPPER = mapper();
+
+    private FactsJson() {}
+
+    private static ObjectMapper mapper() {
+        ObjectMapper mapper = new ObjectMapper()
+                .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                // components, and no methods that look like getters
+                .setVisibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
+        for (Class<?> type : List.of(List.class, Map.class, String.class)) {
+            mapper.configOverride(type).setSetterInfo(JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.SKIP));
+        }
+        return mapper;
+    }
+
+    public static JsonNode write(NodeFacts facts) {
+        return MAPPER.valueToTree(facts);
+    }
+
+    /** @throws IOException if these are no facts */
+    public static NodeFacts read(JsonNode json) throws IOException {
+        if (!json.isObject()) {
+            throw new IOException("the answer has no facts");
+        }
+        ObjectNode known = json.deepCopy();
+        List<String> kinds = Stream.of(Event.Kind.values()).map(Enum::name).toList();
+        if (known.get("events") instanceof ArrayNode events) {
+            events.removeIf(event -> !kinds.contains(event.path("kind").asText()));
+        }
+        try {
+            return MAPPER.treeToValue(known, NodeFacts.class);
+        } catch (JsonProcessingException e) {
+            throw new IOException("the answer is not understood: " + e.getOriginalMessage(), e);
+        }
+    }
+}

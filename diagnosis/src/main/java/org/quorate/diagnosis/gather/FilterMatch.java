@@ -1,0 +1,110 @@
+package org.quorate.diagnosis.gather;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.base.IpAddress;
+
+/** Whether a rule, in the words of nftables, is about a new datagram of the ring on one way. */
+final class FilterMatch {
+    /** What, whether it is negated, and a value or a set of them. */
+    private static final Pattern TEST = Pattern.compile(
+            "\\b(ip6? [sd]addr|(?:udp|tcp|th) [sd]port|[io]if(?:name)?|meta l4proto|ip protocol|ip6 nexthdr|ct state|icmp(?:v6)? type) (!= )?(\\{[^}]*}|\\S+)");
+
+    private static final Pattern HARMLESS = Pattern.compile("\\b(counter|accept|return)\\b|\\s");
+
+    private final String text;
+    private boolean isPossible = true;
+    private boolean isCertain;
+
+    FilterMatch(String rule, Way way, boolean outgoing) {
+        text = rule.replaceAll("(comment|prefix) \"[^\"]*\"", "").replace("\"", "");
+        Matcher test = TEST.matcher(text);
+        isCertain = HARMLESS.matcher(test.replaceAll("")).replaceAll("").isEmpty();
+        test.reset();
+        while (test.find()) {
+            String what = test.group(1);
+            List<String> values = List.of(test.group(3).replaceAll("[{} ]", "").split(","));
+            if (test.group(3).startsWith("@")) {
+                isCertain = false;
+            } else {
+                boolean holds = values.stream().anyMatch(value -> holds(what, value, way, outgoing));
+                isPossible &= holds == (test.group(2) == null);
+            }
+            isPossible &= !what.startsWith("tcp") && !what.startsWith("icmp") && !what.startsWith(way.to().isV6() ? "ip " : "ip6 ");
+        }
+        isPossible &= !text.contains("tcp flags");
+    }
+
+    String text() {
+        return text;
+    }
+
+    boolean isPossible() {
+        return isPossible;
+    }
+
+    boolean isCertain() {
+        return isCertain;
+    }
+
+    boolean says(String verdict) {
+        return List.of(text.split(" ")).contains(verdict);
+    }
+
+    private static boolean holds(String what, String value, Way way, boolean outgoing) {
+        if (what.endsWith("addr")) {
+            return covers(value, what.endsWith("saddr") == outgoing ? way.from() : way.to());
+        }
+        if (what.endsWith("port")) {
+            String[] ends = value.split("-");
+            return value.matches("\\d{1,5}(-\\d{1,5})?")
+                    && way.port() >= Long.parseLong(ends[0])
+                    && way.port() <= Long.parseLong(ends[ends.length - 1]);
+        }
+        if (what.contains("if")) {
+            return value.endsWith("*") ? way.adapter().startsWith(value.replace("*", "")) : way.adapter().equals(value);
+        }
+        // with --numeric-protocol UDP is 17
+        return List.of("udp", "17", "new").contains(value);
+    }
+
+    private static boolean covers(String value, IpAddress address) {
+        String[] range = value.split("-");
+        String[] net = range[0].split("/");
+        IpAddress first = IpAddress.parse(net[0]);
+        IpAddress last = IpAddress.parse(range.length > 1 ? range[1] : net[0]);
+        if (first == null || last == null || first.isV6() != address.isV6()) {
+            return false;
+        }
+        int hostBits = net.length > 1 && net[1].matches("\\d{1,3}") ? 8 * address.toBytes().length - Integer.parseInt(net[1]) : 0;
+        java.math.BigInteger own = number(address).shiftRight(hostBits);
+        return own.compareTo(number(first).shiftRight(hostBits)) >= 0 && own.compareTo(number(last).shiftRight(hostBits)) <= 0;
+    }
+
+    private static java.math.BigInteger number(IpAddress address) {
+        return new java.math.BigInteger(1, address.toBytes());
+    }
+
+    /** @param rule as iptables-save prints it behind the chain's name */
+    static String inNftablesWords(String rule) {
+        Map<String, String> names = Map.of(
+                "-s", "ip saddr", "-d", "ip daddr", "-i", "iifname", "-o", "oifname", "-p", "meta l4proto",
+                "--dport", "th dport", "--dports", "th dport", "--sport", "th sport", "--ctstate", "ct state", "--state", "ct state");
+        String plain = rule.replaceAll("--comment (\"[^\"]*\"|\\S+)|-m \\S+", "");
+        return Pattern.compile("(! )?(?<![\\w-])(--?[a-z-]+) (\\S+)")
+                .matcher(plain)
+                .replaceAll(option -> Matcher.quoteReplacement(switch (option.group(2)) {
+                    case "-j", "-g" ->
+                        option.group(3).matches("ACCEPT|DROP|REJECT|RETURN") ? option.group(3).toLowerCase(Locale.ROOT) : "jump " + option.group(3);
+                    default ->
+                        names.getOrDefault(option.group(2), option.group(2))
+                                + (option.group(1) == null ? " " : " != ")
+                                + option.group(3).toLowerCase(Locale.ROOT).replace(':', '-').replace('+', '*');
+                }))
+                .replaceAll(" +", " ")
+                .strip();
+    }
+}

@@ -1,0 +1,120 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.diagnosis.fact.FilterRule;
+
+/**
+ * Finds the rules of the packet filter that may stop the ring's packets. It follows base chains from their first rule to their policy, and
+ * takes a match that it does not understand as fulfilled by a rule that drops, and as not fulfilled by one that accepts. So it names
+ * suspects, for links that are known to be bad.
+ */
+final class FilterSource {
+    private static final Pattern TABLE = Pattern.compile("table (\\S+) (\\S+) \\{.*");
+    private static final Pattern CHAIN = Pattern.compile("chain (\\S+) \\{.*");
+    private static final Pattern HOOK = Pattern.compile("type filter hook (\\w+) .*policy (\\w+);.*");
+    private static final Pattern HANDLE = Pattern.compile("(.*) # handle (\\d+)");
+    private static final Pattern JUMP = Pattern.compile(".*\\b(?:jump|goto) (\\S+).*");
+    private static final int MAX_DEPTH = 16;
+
+    private record Line(String text, long handle) {}
+
+    private record Chain(String family, String table, String name) {}
+
+    private record Hook(Chain chain, boolean outgoing, boolean drops) {}
+
+    private final Map<Chain, List<Line>> chains = new HashMap<>();
+    private final List<Hook> hooks = new ArrayList<>();
+
+    static List<FilterRule> read(List<Way> ways, Budget budget) throws IOException {
+        FilterSource filter = new FilterSource();
+        if (Tool.exists("nft")) {
+            filter.addNftables(Tool.output(budget, "nft", "--handle", "--numeric-protocol", "--stateless", "list", "ruleset"));
+        }
+        // asking would load its modules
+        if (!KernelFiles.text(Path.of("/proc/net/ip_tables_names")).isEmpty() && Tool.exists("iptables-legacy-save")) {
+            filter.addIptables(Tool.output(budget, "iptables-legacy-save", "-t", "filter"));
+        }
+        return filter.suspects(ways);
+    }
+
+    void addNftables(String listing) {
+        Chain chain = new Chain("", "", "");
+        for (String line : listing.lines().map(String::strip).toList()) {
+            Matcher table = TABLE.matcher(line);
+            Matcher begin = CHAIN.matcher(line);
+            Matcher hook = HOOK.matcher(line);
+            Matcher rule = HANDLE.matcher(line);
+            if (table.matches()) {
+                chain = new Chain(table.group(1), table.group(2), "");
+            } else if (begin.matches()) {
+                chain = new Chain(chain.family, chain.table, begin.group(1));
+            } else if (hook.matches() && !hook.group(1).equals("forward")) {
+                hooks.add(new Hook(chain, List.of("output", "postrouting", "egress").contains(hook.group(1)), hook.group(2).equals("drop")));
+            } else if (rule.matches()) {
+                chains.computeIfAbsent(chain, _ -> new ArrayList<>()).add(new Line(rule.group(1), Long.parseLong(rule.group(2))));
+            }
+        }
+    }
+
+    /** In the words of nftables, as far as they are read. */
+    void addIptables(String saved) {
+        for (String line : saved.lines().toList()) {
+            String[] words = line.split(" ", 3);
+            if (line.matches(":(INPUT|OUTPUT) .*")) {
+                hooks.add(new Hook(legacy(words[0].substring(1)), line.startsWith(":OUTPUT"), words[1].equals("DROP")));
+            } else if (words.length == 3 && words[0].equals("-A")) {
+                chains.computeIfAbsent(legacy(words[1]), _ -> new ArrayList<>()).add(new Line(FilterMatch.inNftablesWords(words[2]), 0));
+            }
+        }
+    }
+
+    private static Chain legacy(String name) {
+        return new Chain(FilterRule.IPTABLES, "filter", name);
+    }
+
+    List<FilterRule> suspects(List<Way> ways) {
+        List<FilterRule> rules = new ArrayList<>();
+        for (Way way : ways) {
+            for (Hook hook : hooks) {
+                boolean otherFamily = (way.to().isV6() ? List.of("ip", FilterRule.IPTABLES, "arp") : List.of("ip6", "arp")).contains(hook.chain.family);
+                if (!otherFamily && !follow(hook.chain, hook, way, rules, 0) && hook.drops) {
+                    rules.add(rule(hook.chain, hook, new Line("policy drop", 0), way));
+                }
+            }
+        }
+        return rules;
+    }
+
+    /** Whether a rule has decided. */
+    private boolean follow(Chain chain, Hook hook, Way way, List<FilterRule> suspects, int depth) {
+        for (Line line : depth < MAX_DEPTH ? chains.getOrDefault(chain, List.of()) : List.<Line>of()) {
+            FilterMatch match = new FilterMatch(line.text, way, hook.outgoing);
+            Matcher jump = JUMP.matcher(match.text());
+            if (!match.isPossible()) {
+                continue;
+            }
+            if (match.says("drop") || match.says("reject")) {
+                suspects.add(rule(chain, hook, line, way));
+                return true;
+            }
+            if (match.isCertain() && (match.says("accept") || match.says("return"))) {
+                return match.says("accept");
+            }
+            if (jump.matches() && follow(new Chain(chain.family, chain.table, jump.group(1)), hook, way, suspects, depth + 1)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static FilterRule rule(Chain chain, Hook hook, Line line, Way way) {
+        return new FilterRule(chain.family, chain.table, chain.name, hook.outgoing, line.handle, line.text, way.node(), way.link());
+    }
+}

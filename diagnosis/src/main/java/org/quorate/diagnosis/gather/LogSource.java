@@ -1,0 +1,50 @@
+package org.quorate.diagnosis.gather;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import org.quorate.diagnosis.fact.LogLine;
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.diagnosis.history.LogFormats;
+
+/** The engine's past: the history that Quorate keeps; of corosync its log file, or systemd's journal. */
+final class LogSource {
+    /** Of a log file, from its end. */
+    private static final int MAX_BYTES = 1 << 20;
+
+    private static final int MAX_JOURNAL_LINES = 5000;
+
+    private LogSource() {}
+
+    /** The oldest first. */
+    static List<LogLine> read(Site site, Settings settings, boolean isOriginal, Budget budget) throws IOException {
+        Path state = site.stateDirectory(settings);
+        if (!isOriginal && !Files.notExists(state.resolve("history"))) {
+            return LogFormats.history(tail(state.resolve("history.1")) + '\n' + tail(state.resolve("history")));
+        }
+        if (settings.text("logging.to_logfile").equals("yes") && !settings.text("logging.timestamp").equals("off")) {
+            return LogFormats.file(tail(Path.of(settings.text("logging.logfile"))), ZonedDateTime.now(ZoneId.systemDefault()));
+        }
+        if (site.practice() != null || !Files.isDirectory(Path.of("/run/systemd/system"))) {
+            return List.of();
+        }
+        return LogFormats.journal(Tool.output(
+                budget, "journalctl", "--quiet", "--identifier=corosync", "--output=short-unix", "--since=-7d", "--lines=" + MAX_JOURNAL_LINES));
+    }
+
+    private static String tail(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            channel.position(Math.max(0, channel.size() - MAX_BYTES));
+            return new String(java.nio.channels.Channels.newInputStream(channel).readNBytes(MAX_BYTES), UTF_8);
+        } catch (NoSuchFileException none) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.Answer;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.posix.process.Accounts;
+
+/** The cluster that this machine belongs to. */
+public final class MachineSurvey implements Survey {
+    private final Gatherer gatherer;
+    private final boolean asksOthers;
+
+    public MachineSurvey(Gatherer gatherer, boolean asksOthers) {
+        this.gatherer = gatherer;
+        this.asksOthers = asksOthers;
+    }
+
+    @Override
+    public ClusterFacts take(Duration length) {
+        Budget budget = Budget.of(length);
+        Map<Long, Future<Answer>> asked = new HashMap<>();
+        Future<NodeFacts> gathering = Budget.begin("gathering", () -> ownFacts(budget.less(100)));
+        // while this node looks at itself; those that only its engine or its tree knows are asked afterwards
+        Settings written = ConfSource.settings(gatherer.site().conf());
+        ask(written.nodes(), asked, budget);
+        NodeFacts facts;
+        try {
+            facts = budget.less(-500).await(gathering);
+        } catch (IOException e) {
+            facts = NodeFacts.unknown(new ReadOnlyMachine(null, null).hostName(), System.currentTimeMillis(), String.valueOf(e.getMessage()));
+        }
+        List<Settings.Listed> listed = listed(facts, written);
+        ask(listed, asked, budget);
+        Node own = own(facts, listed);
+        List<Answer> answers = new ArrayList<>(List.of(new Answer(own.id(), own.name(), facts, "", "", 0)));
+        for (Settings.Listed node : listed) {
+            if (node.id() != own.id()) {
+                answers.add(await(node, asked.get(node.id()), budget));
+            }
+        }
+        return new ClusterFacts(own, answers, null);
+    }
+
+    private NodeFacts ownFacts(Budget budget) {
+        if (Accounts.effectiveUser() != 0) {
+            try {
+                return Asking.askLocalService(budget.less(500));
+            } catch (IOException noService) {
+                return gatherer.gather(budget.left());
+            }
+        }
+        // a process that has just started is slower than a service
+        return gatherer.gather(Collections.min(List.of(budget.left(), Gatherer.USUAL_BUDGET.plusSeconds(1))));
+    }
+
+    private void ask(List<Settings.Listed> nodes, Map<Long, Future<Answer>> asked, Budget budget) {
+        for (Settings.Listed node : asksOthers ? nodes : List.<Settings.Listed>of()) {
+            if (!asked.containsKey(node.id()) && !isThisMachine(node) && !node.addresses().isEmpty()) {
+                Asking.prepare();
+                asked.put(node.id(), Budget.begin("asking", () -> Asking.ask(node.id(), node.name(), List.copyOf(node.addresses().values()), budget.less(50))));
+            }
+        }
+    }
+
+    private static boolean isThisMachine(Settings.Listed node) {
+        return node.name().split("\\.")[0].equals(new ReadOnlyMachine(null, null).hostName().split("\\.")[0]);
+    }
+
+    /** Each id once: all that the engine, the file or the tree has. */
+    private static List<Settings.Listed> listed(NodeFacts facts, Settings written) {
+        Map<Long, Settings.Listed> nodes = new TreeMap<>();
+        Stream.of(facts.settings(), written, facts.tree() == null ? Settings.NONE : facts.tree().settings())
+                .flatMap(settings -> settings.nodes().stream())
+                .filter(node -> node.id() != 0 && nodes.values().stream().noneMatch(known -> known.name().equals(node.name())))
+                .forEach(node -> nodes.putIfAbsent(node.id(), node));
+        return List.copyOf(nodes.values());
+    }
+
+    private static Node own(NodeFacts facts, List<Settings.Listed> listed) {
+        return listed.stream()
+                .filter(node -> facts.nodeId() == 0 ? isThisMachine(node) : node.id() == facts.nodeId())
+                .findFirst()
+                .map(node -> new Node(node.id(), node.name(), facts))
+                .orElse(new Node(facts.nodeId(), facts.host(), facts));
+    }
+
+    private static Answer await(Settings.Listed node, @Nullable Future<Answer> asked, Budget budget) {
+        String address = node.addresses().isEmpty() ? node.name() : node.addresses().firstEntry().getValue();
+        try {
+            return asked != null ? budget.await(asked) : new Answer(node.id(), node.name(), null, address, "not asked", 0);
+        } catch (IOException e) {
+            return new Answer(node.id(), node.name(), null, address, String.valueOf(e.getMessage()), 0);
+        }
+    }
+}

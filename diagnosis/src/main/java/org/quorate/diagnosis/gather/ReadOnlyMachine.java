@@ -1,0 +1,86 @@
+package org.quorate.diagnosis.gather;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
+import org.quorate.config.host.Account;
+import org.quorate.config.host.FileRead;
+import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.host.SystemError;
+import org.quorate.runtime.host.LocalMachine;
+
+/** This machine for reading a configuration without a trace: no log file is made, and each name is asked for once. */
+public final class ReadOnlyMachine implements HostEnvironment {
+    private final LocalMachine machine;
+    private final Map<String, byte[]> given;
+    private final Map<String, List<IpAddress>> resolved = new HashMap<>();
+
+    /** The parameters are those of {@link LocalMachine}. */
+    public ReadOnlyMachine(@Nullable String stateDirectory, @Nullable String localName) {
+        this(new LocalMachine(stateDirectory, localName), Map.of());
+    }
+
+    private ReadOnlyMachine(LocalMachine machine, Map<String, byte[]> given) {
+        this.machine = machine;
+        this.given = given;
+    }
+
+    /** One on which a file has this content. */
+    static ReadOnlyMachine with(String path, byte[] content) {
+        return new ReadOnlyMachine(new LocalMachine(null, null), Map.of(path, content));
+    }
+
+    @Override
+    public FileRead read(String path) {
+        byte[] content = given.get(path);
+        return content == null ? machine.read(path) : new FileRead.Content(content);
+    }
+
+    @Override
+    public List<String> listFiles(String directory) {
+        return machine.listFiles(directory);
+    }
+
+    @Override
+    public @Nullable SystemError enterDirectory(String directory) {
+        // systemd makes the usual one at each start
+        return directory.equals("/var/lib/corosync") ? null : machine.enterDirectory(directory);
+    }
+
+    @Override
+    public @Nullable SystemError openLogFile(String path) {
+        return null;
+    }
+
+    @Override
+    public String hostName() {
+        return machine.hostName();
+    }
+
+    @Override
+    public List<IpAddress> interfaceAddresses() {
+        return machine.interfaceAddresses();
+    }
+
+    @Override
+    public List<IpAddress> resolve(String name) {
+        return resolved.computeIfAbsent(name, machine::resolve);
+    }
+
+    @Override
+    public String nameOf(IpAddress address) {
+        return machine.nameOf(address);
+    }
+
+    @Override
+    public Account user(String name) {
+        return machine.user(name);
+    }
+
+    @Override
+    public Account group(String name) {
+        return machine.group(name);
+    }
+}

@@ -1,0 +1,45 @@
+package org.quorate.diagnosis.gather;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.Program;
+import org.quorate.diagnosis.fact.Settings;
+
+/**
+ * Where one node keeps its things.
+ *
+ * @param database of the cluster file system
+ * @param practice {@code null} for the machine's own node
+ */
+public record Site(Path conf, Path mount, Path database, @Nullable Practice practice) {
+    /**
+     * A node of {@code quorate up}. What belongs to the machine is not looked at for it.
+     *
+     * @param sockets of its clients
+     * @param pids of those of its programs that run, by {@link Program#name}
+     */
+    public record Practice(String name, Path sockets, Path state, Supplier<Map<String, Long>> pids) {}
+
+    /** The node that this machine is. */
+    public static Site machine() {
+        return machine(Path.of("/etc/corosync/corosync.conf"));
+    }
+
+    /** The same, if its engine is started with another file. */
+    public static Site machine(Path conf) {
+        return new Site(conf, Path.of("/etc/pve"), Path.of("/var/lib/pve-cluster/config.db"), null);
+    }
+
+    Path filesDirectory() {
+        return Objects.requireNonNull(database.toAbsolutePath().getParent());
+    }
+
+    Path stateDirectory(Settings settings) {
+        return practice != null
+                ? practice.state()
+                : Path.of(settings.values().getOrDefault("system.state_dir", "/var/lib/corosync"));
+    }
+}

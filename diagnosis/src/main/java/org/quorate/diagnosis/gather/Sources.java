@@ -1,0 +1,60 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Asks sources of facts side by side. One that hangs is not asked again until it has returned, so that threads do not pile up. */
+final class Sources {
+    private final Map<String, Future<?>> running = new HashMap<>();
+    private final Map<String, String> unknown = new TreeMap<>();
+
+    /** One question under way. */
+    final class Asked<T> {
+        private final String what;
+        private final Future<T> answer;
+
+        private Asked(String what, Future<T> answer) {
+            this.what = what;
+            this.answer = answer;
+        }
+
+        /** {@code null} if it is unknown, which is noted. */
+        @Nullable
+        T orNull(Budget budget) {
+            try {
+                return budget.await(answer);
+            } catch (IOException failed) {
+                unknown.put(what, String.valueOf(failed.getMessage()));
+                return null;
+            }
+        }
+
+        T or(T otherwise, Budget budget) {
+            return Objects.requireNonNullElse(orNull(budget), otherwise);
+        }
+    }
+
+    <T> Asked<T> ask(String what, Callable<T> question) {
+        Future<?> earlier = running.get(what);
+        if (earlier != null && !earlier.isDone()) {
+            return new Asked<>(what, CompletableFuture.failedFuture(new Budget.Late()));
+        }
+        Future<T> answer = Budget.begin(what, question);
+        running.put(what, answer);
+        return new Asked<>(what, answer);
+    }
+
+    /** What has stayed unknown since the last call. */
+    Map<String, String> takeUnknown() {
+        Map<String, String> all = new TreeMap<>(unknown);
+        unknown.clear();
+        return all;
+    }
+}

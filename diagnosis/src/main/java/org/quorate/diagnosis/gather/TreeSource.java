@@ -1,0 +1,92 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.diagnosis.fact.Tree;
+
+/** Looks at the cluster file system through its mount, be it Quorate's or the original. */
+final class TreeSource {
+    private static final String SEPARATOR = "\0";
+    /** The mode of the link tells of quorum. What is missing or closed to this user is left out. */
+    private static final String SCRIPT = """
+            cd "$0" && stat -c %A local && printf '\\0' && cat .members || exit
+            printf '\\0'; cat corosync.conf
+            printf '\\0'; ls nodes
+            printf '\\0'; cat .vmlist
+            printf '\\0'; cat priv/joining
+            true
+            """;
+
+    private TreeSource() {}
+
+    static Optional<Tree> read(Site site, Budget budget) throws IOException {
+        KernelFiles.Mounted mount = KernelFiles.mountOf(site.mount());
+        boolean isMounted = mount.point().equals(site.mount().toString()) && mount.type().startsWith("fuse");
+        if (!isMounted) {
+            // a practice cluster does without a mount where there is no FUSE
+            return site.practice() == null && Files.exists(site.database()) ? Optional.of(closed(site, Tree.State.NOT_MOUNTED)) : Optional.empty();
+        }
+        try {
+            return Optional.of(open(site, Tool.output(budget.less(100), "sh", "-c", SCRIPT, site.mount().toString()).split(SEPARATOR, -1)));
+        } catch (Budget.Late silent) {
+            return Optional.of(closed(site, Tree.State.SILENT));
+        } catch (IOException failed) {
+            if (isStale(site, budget)) {
+                return Optional.of(closed(site, Tree.State.STALE));
+            }
+            throw failed;
+        }
+    }
+
+    private static boolean isStale(Site site, Budget budget) throws IOException {
+        return Tool.output(budget, "sh", "-c", "ls \"$0\" 2>&1; true", site.mount().toString()).contains("not connected");
+    }
+
+    private static Tree open(Site site, String[] parts) throws IOException {
+        if (parts.length != 6) {
+            throw new IOException("a file of " + site.mount() + " has a zero byte");
+        }
+        Map<String, Boolean> online = new TreeMap<>();
+        FactsJson.MAPPER.readTree(parts[1]).path("nodelist").forEachEntry((name, node) -> online.put(name, node.path("online").asInt() != 0));
+        Map<String, Integer> guests = new TreeMap<>();
+        parts[3].lines().forEach(name -> guests.put(name, 0));
+        FactsJson.MAPPER.readTree(parts[4]).path("ids").forEach(guest -> guests.merge(guest.path("node").asText(), 1, Integer::sum));
+        return tree(
+                site,
+                parts[0].startsWith("lrw") ? Tree.State.WRITABLE : Tree.State.READ_ONLY,
+                ConfSource.settings(parts[2]),
+                online,
+                guests,
+                parts[5].split(" ")[0]);
+    }
+
+    private static Tree closed(Site site, Tree.State state) {
+        return tree(site, state, Settings.NONE, Map.of(), Map.of(), "");
+    }
+
+    private static Tree tree(Site site, Tree.State state, Settings settings, Map<String, Boolean> online, Map<String, Integer> guests, String joining) {
+        Path directory = site.filesDirectory();
+        boolean isReadable = Files.exists(site.database());
+        return new Tree(
+                site.mount().toString(),
+                state,
+                settings,
+                online,
+                guests,
+                joining,
+                Files.exists(directory.resolve("join.json")),
+                site.practice() == null && ProgramSource.runs("pvecm"),
+                isReadable ? site.database().toFile().length() : -1,
+                isReadable ? journalBytes(directory) : -1);
+    }
+
+    private static long journalBytes(Path directory) {
+        Path journal = directory.resolve("changes");
+        return KernelFiles.names(journal).stream().mapToLong(name -> journal.resolve(name).toFile().length()).sum();
+    }
+}

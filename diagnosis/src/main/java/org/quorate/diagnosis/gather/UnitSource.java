@@ -1,0 +1,55 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.diagnosis.fact.Unit;
+
+/** What systemd says of the cluster's services. */
+final class UnitSource {
+    /** In the order in which they are started. */
+    private static final List<String> NAMES = List.of(
+            Unit.FILES, Unit.ENGINE, Unit.DEVICE, Unit.API, "pvedaemon", "pveproxy", "pvestatd", "watchdog-mux", "pve-ha-crm", "pve-ha-lrm", "pacemaker");
+
+    private static final String PROPERTIES = "--property=Id,LoadState,ActiveState,StateChangeTimestampMonotonic,Result,ExecMainStatus,"
+            + "UnitFileState,FreezerState,CPUQuotaPerSecUSec";
+
+    private UnitSource() {}
+
+    static List<Unit> read(Budget budget) throws IOException {
+        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+            return List.of();
+        }
+        String[] words = Stream.concat(Stream.of("show", PROPERTIES), NAMES.stream()).toArray(String[]::new);
+        // Java's nanoTime is CLOCK_MONOTONIC, as systemd's
+        return parse(Tool.output(budget, "systemctl", words), System.nanoTime() / 1000);
+    }
+
+    static List<Unit> parse(String shown, long nowMicros) {
+        List<Unit> units = new ArrayList<>();
+        for (String block : shown.split("\n\n")) {
+            Map<String, String> values = new HashMap<>();
+            block.lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2).forEach(pair -> values.put(pair[0], pair[1]));
+            Settings unit = new Settings(values);
+            if (List.of("loaded", "masked").contains(unit.text("LoadState"))) {
+                units.add(new Unit(
+                        unit.text("Id").replace(".service", ""),
+                        unit.text("ActiveState"),
+                        (nowMicros - unit.number("StateChangeTimestampMonotonic")) / 1000,
+                        unit.text("Result"),
+                        (int) unit.number("ExecMainStatus"),
+                        unit.text("UnitFileState").equals("enabled"),
+                        unit.text("LoadState").equals("masked"),
+                        unit.text("FreezerState").equals("frozen"),
+                        unit.text("CPUQuotaPerSecUSec").replace("infinity", "")));
+            }
+        }
+        return units;
+    }
+}

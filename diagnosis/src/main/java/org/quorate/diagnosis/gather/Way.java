@@ -1,0 +1,41 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.quorate.base.IpAddress;
+import org.quorate.diagnosis.fact.Conf;
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.posix.net.InterfaceAddress;
+import org.quorate.posix.net.Interfaces;
+
+/** From this node to another on one link, by numeric addresses. */
+record Way(long node, int link, IpAddress from, IpAddress to, long port, String adapter, int mtu) {
+    /** Those whose local address this machine has. */
+    static List<Way> all(Conf conf, long localId) throws IOException {
+        List<InterfaceAddress> own = Interfaces.addresses();
+        Map<Integer, String> local = conf.settings().node(localId).<Map<Integer, String>>map(Settings.Listed::addresses).orElse(Map.of());
+        List<Way> ways = new ArrayList<>();
+        for (Settings.Listed node : conf.settings().nodes()) {
+            node.addresses().forEach((link, name) -> {
+                IpAddress from = IpAddress.parse(conf.resolved().getOrDefault(local.getOrDefault(link, ""), ""));
+                IpAddress to = IpAddress.parse(conf.resolved().getOrDefault(name, ""));
+                if (node.id() != localId && from != null && to != null && from.isV6() == to.isV6()) {
+                    own.stream()
+                            .filter(each -> each.address().isSameAddress(from))
+                            .findFirst()
+                            .ifPresent(each -> ways.add(new Way(
+                                    node.id(),
+                                    link,
+                                    each.address(),
+                                    to.isV6() ? to.withScope(each.address().scopeId()) : to,
+                                    conf.settings().port(link),
+                                    each.interfaceName(),
+                                    each.mtuBytes())));
+                }
+            });
+        }
+        return ways;
+    }
+}

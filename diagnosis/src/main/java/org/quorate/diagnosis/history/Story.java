@@ -1,0 +1,182 @@
+package org.quorate.diagnosis.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.Answer;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Event;
+import org.quorate.diagnosis.fact.Event.Kind;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Severity;
+
+/** The events of all nodes in one time line and in plain sentences. What several nodes saw together is told once. */
+public final class Story {
+    /** Within this, equal events of different nodes are one. */
+    private static final long TOGETHER_MS = 3000;
+    /** Links come up and find their MTU after every start. */
+    private static final long SETTLING_MS = 30_000;
+
+    /**
+     * @param atMs by the asker's clock, since 1970
+     * @param nodes that have told of it
+     */
+    public record Entry(long atMs, Severity severity, List<Long> nodes, String text) {}
+
+    private record Seen(long atMs, long node, Event event) {}
+
+    private final ClusterFacts cluster;
+    private final List<Seen> seen = new ArrayList<>();
+
+    private Story(ClusterFacts cluster) {
+        this.cluster = cluster;
+        for (Answer answer : cluster.answers()) {
+            if (answer.facts() != null) {
+                answer.facts().events().forEach(event -> seen.add(new Seen(event.atMs() - answer.skewMs(), answer.id(), event)));
+            }
+        }
+        seen.sort(Comparator.comparingLong(Seen::atMs));
+    }
+
+    /** The oldest first. */
+    public static List<Entry> of(ClusterFacts cluster) {
+        return new Story(cluster).tell();
+    }
+
+    /** The nodes whose part is not known, with the reason. */
+    public static Map<Long, String> missing(ClusterFacts cluster) {
+        Map<Long, String> missing = new TreeMap<>();
+        for (Answer answer : cluster.answers()) {
+            String why = answer.facts() == null ? answer.failure() : answer.facts().unknown().get(NodeFacts.HISTORY);
+            if (why != null) {
+                missing.put(answer.id(), why);
+            }
+        }
+        return missing;
+    }
+
+    private List<Entry> tell() {
+        List<List<Seen>> groups = new ArrayList<>();
+        Map<String, List<Seen>> open = new HashMap<>();
+        Map<Long, Long> startedMs = new HashMap<>();
+        Set<List<Long>> linksDown = new HashSet<>();
+        for (Seen each : seen) {
+            if (each.event.kind() == Kind.STARTED) {
+                startedMs.put(each.node, each.atMs);
+            }
+            if (isWorthTelling(each, startedMs, linksDown)) {
+                List<Seen> group = open.get(key(each));
+                if (group == null || each.atMs - group.getFirst().atMs > (each.event.kind() == Kind.REJECTED ? 3_600_000 : TOGETHER_MS)) {
+                    group = new ArrayList<>();
+                    open.put(key(each), group);
+                    groups.add(group);
+                }
+                group.add(each);
+            }
+        }
+        return groups.stream().map(this::entry).toList();
+    }
+
+    private static boolean isWorthTelling(Seen each, Map<Long, Long> startedMs, Set<List<Long>> linksDown) {
+        Event event = each.event;
+        List<Long> link = List.of(each.node, event.node(), (long) event.link());
+        boolean isSettling = Stream.of(each.node, event.node()).anyMatch(id -> each.atMs - startedMs.getOrDefault(id, 0L) < SETTLING_MS);
+        return switch (event.kind()) {
+            case TOKEN_TIMES -> false;
+            case RING -> !event.cause().equals("start");
+            case LINK_DOWN -> linksDown.add(link);
+            case LINK_UP -> linksDown.remove(link);
+            case MTU -> !isSettling;
+            default -> true;
+        };
+    }
+
+    private static String key(Seen each) {
+        Event event = each.event;
+        return event.kind() + " " + switch (event.kind()) {
+            case RING, PROBLEM, REJECTED -> event.text();
+            case LINK_DOWN, LINK_UP -> "" + event.link();
+            case MTU -> event.link() + " " + event.amount();
+            case STALLED -> "" + each.node;
+            default -> "";
+        };
+    }
+
+    private Entry entry(List<Seen> group) {
+        Event event = group.getFirst().event;
+        List<Long> nodes = group.stream().map(Seen::node).distinct().sorted().toList();
+        String who = names(nodes.stream());
+        Severity severity = switch (event.kind()) {
+            case NOT_QUORATE -> Severity.FAILURE;
+            case LINK_DOWN, STALLED, TOKEN_LATE, REJECTED, PROBLEM -> Severity.WARNING;
+            case RING -> List.of("join", "leave").contains(cause(group)) ? Severity.NOTE : Severity.WARNING;
+            default -> Severity.NOTE;
+        };
+        String text = switch (event.kind()) {
+            case STARTED -> "The engine started on " + who + '.';
+            case STOPPED -> "The engine was stopped on " + who + '.';
+            case RING -> ring(group, nodes);
+            case QUORATE -> who + " got quorum.";
+            case NOT_QUORATE -> who + " lost quorum, and could not write.";
+            case LINK_DOWN -> "Link " + event.link() + " went down " + ends(group) + '.';
+            case LINK_UP -> "Link " + event.link() + " came back " + ends(group) + '.';
+            case MTU -> "Link " + event.link() + " changed to packets of " + event.amount() + " bytes " + ends(group) + '.';
+            case RELOADED -> who + " read corosync.conf again.";
+            case STALLED -> who + " stood still for " + Words.duration(event.amount()) + " until now: its engine got no processor.";
+            case TOKEN_LATE -> who + " had waited " + Words.duration(event.amount()) + " for the token.";
+            case REJECTED -> who + " began to reject packets from " + event.text() + ": their key, cipher or node list is another.";
+            case PROBLEM, TOKEN_TIMES -> who + " logged: " + event.text();
+        };
+        return new Entry(group.getFirst().atMs, severity, nodes, Words.printable(text));
+    }
+
+    /** The most telling of those that its members have. */
+    private static String cause(List<Seen> group) {
+        return Stream.of("gone", "silent", "token-timeout", "leave", "join")
+                .filter(cause -> group.stream().anyMatch(each -> each.event.cause().equals(cause)))
+                .findFirst()
+                .orElse("other");
+    }
+
+    private String ring(List<Seen> group, List<Long> nodes) {
+        // those who come see the others come, so the smaller side is the news
+        List<Long> joined = group.stream().map(each -> each.event.joined()).min(Comparator.comparingInt(List::size)).orElseThrow();
+        List<Long> left = group.stream().flatMap(each -> each.event.left().stream()).filter(id -> !nodes.contains(id)).distinct().toList();
+        String members = names(Stream.concat(nodes.stream(), joined.stream()));
+        String why = switch (cause(group)) {
+            case "gone" -> ", whose engine had ended without a word";
+            case "silent" -> ", which had answered nothing for too long";
+            case "token-timeout" -> ", after the token was lost";
+            case "leave" -> ", which had left in order";
+            default -> "";
+        };
+        if (!left.isEmpty()) {
+            return members + " went on without " + names(left.stream()) + why + " (ring " + group.getFirst().event.text() + ").";
+        }
+        return (joined.isEmpty() ? members + " formed their ring anew" + why : names(joined.stream()) + " joined, making a ring of " + members)
+                + " (ring " + group.getFirst().event.text() + ").";
+    }
+
+    /** Such as "between a and b", or "between a and b, c" if one node is at the end of all. */
+    private String ends(List<Seen> group) {
+        Set<Set<Long>> pairs = group.stream().map(each -> Set.copyOf(List.of(each.node, each.event.node()))).collect(Collectors.toSet());
+        List<Long> all = pairs.stream().flatMap(Set::stream).distinct().sorted().toList();
+        return all.stream()
+                .filter(id -> pairs.stream().allMatch(pair -> pair.contains(id)))
+                .findFirst()
+                .map(id -> (all.size() == 2 ? "between " + names(all.stream()) : "from " + names(Stream.of(id)) + " to " + names(all.stream().filter(other -> !other.equals(id)))))
+                .orElse("among " + names(all.stream()));
+    }
+
+    private String names(Stream<Long> ids) {
+        return Words.all(ids.distinct().sorted().map(id -> cluster.answer(id).map(Answer::name).orElse("node " + id)).toList());
+    }
+}
