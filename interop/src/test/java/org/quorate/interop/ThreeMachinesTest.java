@@ -182,6 +182,12 @@ class ThreeMachinesTest extends MachineStory {
         assertThat(two.output(curl + "/quorate/corosync-conf -w '%{http_code}' -d word=a -d proof=b"))
                 .endsWith("401");
         assertThat(two.output(curl + "/cluster/status" + cookie)).contains("\"nodes\":3,\"quorate\":1", "node/pvhp3");
+        assertThat(two.output(curl + "/nodes" + cookie))
+                .contains("\"node\":\"pvhp3\",\"level\":\"\",\"status\":\"online\"");
+        assertThat(two.output(curl + "/cluster/resources -G -d type=vm" + cookie))
+                .contains("\"id\":\"lxc/200\",\"type\":\"lxc\",\"vmid\":200,\"node\":\"pvhp3\"")
+                .doesNotContain("node/");
+        assertThat(two.output(curl + "/cluster/log -G -d max=1" + cookie)).containsOnlyOnce("\"msg\":");
         assertThat(two.output(curl + "/cluster/config/join" + cookie))
                 .contains(
                         two.output(

@@ -1,5 +1,6 @@
 package org.quorate.management;
 
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
@@ -44,6 +45,12 @@ public interface ValueFormat {
 
     static ValueFormat atLeast(int minimum) {
         return integer(minimum, Integer.MAX_VALUE);
+    }
+
+    static ValueFormat oneOf(List<String> words) {
+        return (_, value) -> words.contains(value)
+                ? null
+                : "value '" + value + "' does not have a value in the enumeration '" + String.join(", ", words) + "'";
     }
 
     default ValueFormat upTo(int characters) {

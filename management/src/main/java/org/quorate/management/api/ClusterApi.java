@@ -3,10 +3,12 @@ package org.quorate.management.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,6 +55,7 @@ public final class ClusterApi {
     private record Route(Pattern request, Audience audience, Signature signature, Reply reply) {}
 
     private final List<Route> routes = new ArrayList<>();
+    private final Map<String, Signature> requests = new TreeMap<>();
 
     public ClusterApi(Operator log) {
         addViews();
@@ -74,6 +77,17 @@ public final class ClusterApi {
                         "repoid",
                         "quorate"));
         view("/cluster/status", (_, _) -> ClusterViews.status());
+        route(
+                "GET /cluster/resources",
+                Audience.ROOT,
+                Signature.NONE.optional("type", ValueFormat.oneOf(ClusterResources.TYPES)),
+                (given, _) -> ClusterViews.resources().list(given.text("type")));
+        route(
+                "GET /cluster/log",
+                Audience.ROOT,
+                Signature.NONE.optional("max", ValueFormat.atLeast(1)),
+                (given, _) -> ClusterViews.log(given.number("max", Integer.MAX_VALUE)));
+        view("/nodes", (_, _) -> ClusterViews.resources().list("node"));
         view(
                 "/cluster/config",
                 (_, _) -> Stream.of("nodes", "totem", "join", "qdevice", "apiversion")
@@ -166,8 +180,14 @@ public final class ClusterApi {
     }
 
     private void route(String request, Audience audience, Signature signature, Reply reply) {
+        requests.put(request, signature);
         routes.add(new Route(
                 Pattern.compile(request.replaceAll("\\{(\\w+)}", "(?<$1>[^/]+)") + "/?"), audience, signature, reply));
+    }
+
+    /** Each request, such as {@code GET /nodes/{node}/tasks/{upid}/log}, with its parameters. */
+    public Map<String, Signature> requests() {
+        return Collections.unmodifiableMap(requests);
     }
 
     /**

@@ -110,6 +110,19 @@ final class ClusterViews {
                 .put("level", "");
     }
 
+    static ClusterResources resources() throws IOException {
+        return new ClusterResources(generated(".members"), generated(".vmlist"), generated(".rrd"));
+    }
+
+    static JsonNode log(int max) throws IOException {
+        return ClusterLogEntries.of(generated(".clusterlog"), max);
+    }
+
+    private static String generated(String name) throws IOException {
+        EtcPve.requireMount();
+        return new String(Files.readAllBytes(EtcPve.ROOT.resolve(name)), UTF_8);
+    }
+
     private static JsonNode members() throws IOException {
         return ApiJson.MAPPER.readTree(Files.readAllBytes(EtcPve.ROOT.resolve(".members")));
     }

@@ -1,0 +1,89 @@
+package org.quorate.management.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.management.peer.ApiJson;
+
+/** Nodes, guests and storages with their load, of the texts of {@code .members}, {@code .vmlist} and {@code .rrd} (spec 70 §5.2). */
+final class ClusterResources {
+    static final List<String> TYPES = List.of("vm", "storage", "node", "sdn");
+
+    private final JsonNode members;
+    private final JsonNode guests;
+    private final LoadRecords load;
+
+    ClusterResources(String members, String vmlist, String rrd) throws IOException {
+        this.members = ApiJson.MAPPER.readTree(members);
+        this.guests = ApiJson.MAPPER.readTree(vmlist).path("ids");
+        this.load = new LoadRecords(rrd);
+    }
+
+    /** @param type one of {@link #TYPES}; empty for all */
+    ArrayNode list(String type) {
+        ArrayNode list = ApiJson.MAPPER.createArrayNode();
+        if (type.isEmpty() || type.equals("vm")) {
+            guests.propertyStream()
+                    .sorted(Comparator.comparingLong(guest -> Long.parseLong(guest.getKey())))
+                    .forEach(guest -> list.add(guest(guest.getKey(), guest.getValue())));
+        }
+        if (type.isEmpty() || type.equals("node")) {
+            nodesOnline().forEach((name, online) -> list.add(node(name, online)));
+        }
+        if (type.isEmpty() || type.equals("storage")) {
+            load.storages().forEach((id, figures) -> list.add(storage(id, figures)));
+        }
+        return list;
+    }
+
+    private SortedMap<String, Boolean> nodesOnline() {
+        if (!members.has("nodelist")) {
+            return new TreeMap<>(Map.of(members.path("nodename").asText(), true));
+        }
+        SortedMap<String, Boolean> online = new TreeMap<>();
+        members.path("nodelist")
+                .forEachEntry(
+                        (name, node) -> online.put(name, node.path("online").asInt() == 1));
+        return online;
+    }
+
+    private ObjectNode node(String name, boolean online) {
+        ObjectNode node = entry("node", name).put("node", name).put("level", "");
+        if (!online) {
+            return node.put("status", "offline");
+        }
+        ObjectNode figures = load.nodes().get(name);
+        if (figures != null) {
+            return node.put("status", "online").setAll(figures);
+        }
+        // "unknown" says that a node's statistics fail to come; in a cluster without pvestatd none are due
+        return node.put("status", load.nodes().isEmpty() ? "online" : "unknown");
+    }
+
+    private ObjectNode guest(String vmid, JsonNode listed) {
+        return entry(listed.path("type").asText(), vmid)
+                .put("vmid", Long.parseLong(vmid))
+                .put("node", listed.path("node").asText())
+                .put("status", "unknown")
+                .setAll(load.guests().getOrDefault(vmid, ApiJson.object()));
+    }
+
+    private static ObjectNode storage(String id, ObjectNode figures) {
+        String[] nodeAndName = id.split("/", 2);
+        return entry("storage", id)
+                .put("node", nodeAndName[0])
+                .put("storage", nodeAndName[1])
+                .put("status", "available")
+                .setAll(figures);
+    }
+
+    private static ObjectNode entry(String type, String id) {
+        return ApiJson.object().put("id", type + '/' + id).put("type", type);
+    }
+}
