@@ -1,0 +1,104 @@
+package org.quorate.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.quorate.management.Signature;
+import org.quorate.management.api.ClusterApi;
+import org.quorate.management.peer.HttpsPeer;
+
+class OpenApiHandlerTest {
+    private final JsonNode description = served();
+    private final Map<String, Signature> requests = new ClusterApi(System.out::println).requests();
+
+    private static JsonNode served() {
+        try {
+            HttpServer server = HttpServer.create(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                    0,
+                    OpenApiHandler.PATH,
+                    new OpenApiHandler());
+            server.start();
+            try (InputStream body = URI.create(
+                            "http://localhost:" + server.getAddress().getPort() + OpenApiHandler.PATH)
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY)
+                    .getInputStream()) {
+                return new ObjectMapper().readTree(body);
+            } finally {
+                server.stop(0);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Those below the API's prefix, named as {@link ClusterApi} names them. */
+    private Map<String, JsonNode> operations() {
+        Map<String, JsonNode> operations = new TreeMap<>();
+        description
+                .path("paths")
+                .forEachEntry((path, methods) -> methods.forEachEntry((method, operation) -> {
+                    if (path.startsWith(HttpsPeer.PREFIX)) {
+                        operations.put(
+                                method.toUpperCase(Locale.ROOT) + ' ' + path.substring(HttpsPeer.PREFIX.length()),
+                                operation);
+                    }
+                }));
+        return operations;
+    }
+
+    @Test
+    void itHasTheRequestsThatAreAnswered() {
+        Set<String> answered = new HashSet<>(requests.keySet());
+        answered.add("POST /access/ticket");
+        assertThat(operations().keySet()).containsExactlyInAnyOrderElementsOf(answered);
+    }
+
+    @Test
+    void eachHasTheParametersThatItTakes() {
+        Map<String, JsonNode> operations = operations();
+        requests.forEach((request, signature) -> {
+            JsonNode operation = operations.getOrDefault(request, description.path(request));
+            JsonNode form = operation.at("/requestBody/content/application~1x-www-form-urlencoded/schema");
+            List<String> names = new ArrayList<>();
+            List<String> required = new ArrayList<>();
+            form.path("properties").fieldNames().forEachRemaining(names::add);
+            form.path("required").forEach(name -> required.add(name.asText()));
+            for (JsonNode parameter : operation.path("parameters")) {
+                names.add(parameter.path("name").asText());
+                if (parameter.path("required").asBoolean()) {
+                    required.add(names.getLast());
+                }
+            }
+            assertThat(names)
+                    .as(request)
+                    .containsExactlyInAnyOrderElementsOf(signature.formats().keySet());
+            assertThat(required).as(request).containsExactlyInAnyOrderElementsOf(signature.required());
+        });
+    }
+
+    @Test
+    void everyReferenceLeadsSomewhere() {
+        assertThat(description.findValuesAsText("$ref"))
+                .isNotEmpty()
+                .allMatch(reference -> description.at(reference.substring(1)).isObject());
+    }
+}
