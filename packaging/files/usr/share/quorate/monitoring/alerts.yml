@@ -1,0 +1,169 @@
+# Alert rules for Prometheus; see /usr/share/doc/quorate/metrics.md. For the cause and the remedy run 'quorate doctor' on the node.
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateNodeUnreachable
+        expr: up == 0 and on (job, instance) last_over_time(quorate_node_info[1d])
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer scrapes"
+
+      - alert: QuorateEngineDown
+        expr: quorate_engine_up == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No cluster engine answers on {{ $labels.instance }}"
+
+      - alert: QuorateNoQuorum
+        expr: quorate_has_quorum == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has no quorum"
+
+      - alert: QuorateNoVoteToSpare
+        expr: |
+          quorate_votes{type="present"} == ignoring (type) quorate_votes{type="needed"}
+          and ignoring (type) quorate_votes{type="present"} < ignoring (type) quorate_votes{type="expected"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "One more vote lost, and {{ $labels.instance }} has no quorum"
+
+      - alert: QuoratePeerMissing
+        expr: quorate_peer_member == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.peer }} is not in the ring of {{ $labels.instance }}"
+
+      - alert: QuorateMembershipUnstable
+        expr: increase(quorate_rings_formed_total[15m]) > 6
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The ring of {{ $labels.instance }} is formed again and again"
+
+      - alert: QuorateDeviceNotVoting
+        expr: quorate_device_voting == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The quorum device does not vote for {{ $labels.instance }}"
+
+      - alert: QuorateDeviceCertificateEnds
+        expr: quorate_device_certificate_expiry_timestamp_seconds - time() < 30 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} for the quorum device ends within 30 days"
+
+      - alert: QuorateLinkDown
+        expr: quorate_link_up == 0 and on (job, instance, peer_id) quorate_peer_member == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} is down"
+
+      - alert: QuorateLinkFlapping
+        expr: increase(quorate_link_downs_total[30m]) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} fails again and again"
+
+      - alert: QuorateLinkLossy
+        expr: |
+          1 - rate(quorate_link_pongs_received_total[10m]) / rate(quorate_link_pings_sent_total[10m]) > 0.02
+          and min_over_time(quorate_link_up[10m]) == 1
+          and changes(quorate_link_downs_total[10m]) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} loses {{ $value | humanizePercentage }} of its pings"
+
+      - alert: QuorateLinkSlow
+        expr: quorate_link_latency_seconds > 0.005
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} takes {{ $value | humanizeDuration }}"
+
+      - alert: QuorateTokenLate
+        expr: increase(quorate_token_warnings_total[15m]) > 2
+        labels: {severity: warning}
+        annotations:
+          summary: "The token comes late to {{ $labels.instance }}"
+
+      - alert: QuorateRetransmitting
+        expr: |
+          rate(quorate_retransmissions_total[5m])
+            > 0.01 * (rate(quorate_messages_sent_total[5m]) + rate(quorate_messages_received_total[5m]))
+          and rate(quorate_retransmissions_total[5m]) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} must send packets again"
+
+      - alert: QuoratePacketsRejected
+        expr: rate(quorate_packets_rejected_total{reason!="refused"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} drops packets: {{ $labels.reason }}"
+
+      - alert: QuorateEngineStalled
+        expr: increase(quorate_engine_stalls_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The engine on {{ $labels.instance }} was not scheduled"
+
+      - alert: QuorateSwapped
+        expr: quorate_process_swapped_bytes{process="corosync"} > 16 * 1024 * 1024
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The engine on {{ $labels.instance }} is partly in swap"
+
+      - alert: QuorateConfigRefused
+        expr: quorate_config_valid == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No engine would start with the corosync.conf of {{ $labels.instance }}"
+
+      - alert: QuorateConfigDiffers
+        expr: max without (place) (quorate_config_version) != min without (place) (quorate_config_version)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Engine, disk and tree of {{ $labels.instance }} have different versions of corosync.conf"
+
+      - alert: QuorateFilesystemNotWritable
+        expr: quorate_filesystem_state{state!="writable"} == 1 and on (job, instance) quorate_has_quorum == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The cluster file system on {{ $labels.instance }} is {{ $labels.state }}"
+
+      - alert: QuorateGroupIncomplete
+        expr: quorate_group_members < ignoring (group) group_left quorate_members
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A member of the ring of {{ $labels.instance }} is not in {{ $labels.group }}"
+
+      - alert: QuorateDiskFull
+        expr: quorate_disk_free_bytes < 256 * 1024 * 1024
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk under {{ $labels.directory }} on {{ $labels.instance }} is nearly full"
+
+      - alert: QuorateDiskReadOnly
+        expr: quorate_disk_read_only == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk under {{ $labels.directory }} on {{ $labels.instance }} is read-only"

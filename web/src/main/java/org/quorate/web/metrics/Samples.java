@@ -1,0 +1,61 @@
+package org.quorate.web.metrics;
+
+import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/** The values of one scrape, and their text. Label values are given in the order of {@link Metric#labels}. */
+final class Samples {
+    /** By the text of the labels, and the first value counts: Prometheus refuses a series that comes twice. */
+    private final Map<Metric, Map<String, BigDecimal>> values = new EnumMap<>(Metric.class);
+
+    void add(Metric metric, long value, Object... labels) {
+        add(metric, BigDecimal.valueOf(value), labels);
+    }
+
+    void add(Metric metric, boolean value, Object... labels) {
+        add(metric, value ? 1 : 0, labels);
+    }
+
+    /** As seconds. */
+    void addMillis(Metric metric, long millis, Object... labels) {
+        add(metric, BigDecimal.valueOf(millis, 3), labels);
+    }
+
+    /** As seconds. */
+    void addMicros(Metric metric, long micros, Object... labels) {
+        add(metric, BigDecimal.valueOf(micros, 6), labels);
+    }
+
+    void add(Metric metric, BigDecimal value, Object... labels) {
+        if (labels.length != metric.labels().size()) {
+            throw new IllegalArgumentException(metric.sampleName() + " has the labels " + metric.labels());
+        }
+        StringJoiner text = new StringJoiner(",", "{", "}").setEmptyValue("");
+        for (int i = 0; i < labels.length; i++) {
+            text.add(metric.labels().get(i) + "=\"" + escaped(labels[i].toString()) + '"');
+        }
+        values.computeIfAbsent(metric, _ -> new LinkedHashMap<>()).putIfAbsent(text.toString(), value);
+    }
+
+    private static String escaped(String label) {
+        return label.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+    }
+
+    String text(Format format) {
+        StringBuilder text = new StringBuilder();
+        values.forEach((metric, series) -> {
+            String name = metric.sampleName();
+            String family = format == Format.OPEN_METRICS && metric.isCounter()
+                    ? name.substring(0, name.length() - Metric.COUNTER_SUFFIX.length())
+                    : name;
+            text.append("# HELP " + family + ' ' + metric.help() + '\n');
+            text.append("# TYPE " + family + (metric.isCounter() ? " counter\n" : " gauge\n"));
+            series.forEach((labels, value) ->
+                    text.append(name + labels + ' ' + value.stripTrailingZeros().toPlainString() + '\n'));
+        });
+        return format == Format.OPEN_METRICS ? text + "# EOF\n" : text.toString();
+    }
+}
