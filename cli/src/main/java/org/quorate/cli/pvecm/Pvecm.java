@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.ValueFormat;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.change.Creation;
 import org.quorate.management.change.DeviceSetup;
@@ -294,15 +292,7 @@ public final class Pvecm {
     }
 
     private void changeLink(Verb verb, Verb.Call call) throws IOException {
-        Map<String, String> addresses = new TreeMap<>();
-        for (String word : call.rest()) {
-            String[] parts = word.split("=", 2);
-            if (parts.length < 2
-                    || ValueFormat.ADDRESS.objection(parts[0], parts[1]) != null
-                    || addresses.put(parts[0], parts[1]) != null) {
-                throw new Refusal(Refusal.Kind.PARAMETER, "'" + word + "' is not NODE=ADDRESS, or names a node twice");
-            }
-        }
+        Map<String, String> addresses = LinkChange.addresses(call.rest());
         int link = call.given().number("link", 0);
         try (ExclusiveLock _ = MachineLock.take(terminal);
                 LinkChange change = new LinkChange(terminal)) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.config.LinkParameters;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
@@ -17,6 +16,7 @@ import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
 import org.quorate.management.change.Creation;
 import org.quorate.management.change.DeviceSetup;
+import org.quorate.management.change.LinkChange;
 import org.quorate.management.conf.NodeAddition;
 
 /** The commands of {@code pvecm} with what they take (spec 70 §1.2), and how their words are read (spec 70 §1.1). */
@@ -43,9 +43,9 @@ public enum Verb {
     STATUS("status", Signature.NONE.flag("json")),
     UPDATECERTS("updatecerts", Signature.NONE.flag("force").flag("silent").flag("unmerge-known-hosts")),
 
-    ADDRESS_ADD("address add", link()),
-    ADDRESS_CHANGE("address change", link()),
-    ADDRESS_REMOVE("address remove", link()),
+    ADDRESS_ADD("address add", LinkChange.PARAMETERS),
+    ADDRESS_CHANGE("address change", LinkChange.PARAMETERS),
+    ADDRESS_REMOVE("address remove", LinkChange.PARAMETERS),
     API("api", Signature.NONE.required("method", ValueFormat.TEXT).required("path", ValueFormat.TEXT)),
     CATCHUP("catchup", Signature.NONE),
     INVITE("invite", Signature.NONE.optional("minutes", ValueFormat.integer(1, 7 * 24 * 60))),
@@ -71,10 +71,6 @@ public enum Verb {
                 .optional("invite", ValueFormat.TEXT)
                 .flag("force")
                 .flag("use_ssh");
-    }
-
-    private static Signature link() {
-        return Signature.NONE.required("link", ValueFormat.integer(0, LinkParameters.MAX_LINKS - 1));
     }
 
     public String words() {

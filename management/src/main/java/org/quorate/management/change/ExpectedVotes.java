@@ -25,7 +25,16 @@ public final class ExpectedVotes {
 
     private ExpectedVotes() {}
 
-    public static void set(int expected, boolean othersAreOff, Operator operator) throws IOException {
+    /**
+     * What a number of expected votes would mean now.
+     *
+     * @param all the votes of corosync.conf and the device
+     * @param danger the question to ask if it could split the cluster; else empty
+     */
+    public record Outlook(int present, int all, int quorum, List<ListedNode> absent, String danger) {}
+
+    /** Refuses a number that would give no quorum. */
+    public static Outlook outlook(int expected) throws IOException {
         ClusterConf conf = EtcPve.requireCluster();
         VoteInfo votes = RingEngine.ask(cluster -> cluster.votes().local());
         int present = votes.totalVotes();
@@ -51,25 +60,31 @@ public final class ExpectedVotes {
                             ? "; the quorum device's votes stay expected until 'pvecm qdevice remove --others-are-off'"
                             : ""));
         }
-        if (!absent.isEmpty()
-                && canSplit(all, quorum, votes.flags())
+        String danger = !absent.isEmpty() && canSplit(all, quorum, votes.flags())
+                ? ListedNode.names(absent)
+                        + " can be quorate without this node. If they are only cut off, both parts will write, and one part's changes will be lost.\nAre they switched off?"
+                : "";
+        return new Outlook(present, all, quorum, absent, danger);
+    }
+
+    public static void set(int expected, boolean othersAreOff, Operator operator) throws IOException {
+        Outlook outlook = outlook(expected);
+        if (!outlook.danger.isEmpty()
                 && !othersAreOff
-                && !operator.confirms(
-                        ListedNode.names(absent)
-                                + " can be quorate without this node. If they are only cut off, both parts will write, and one part's changes will be lost.\nAre they switched off (yes/no)? ")) {
+                && !operator.confirms(outlook.danger.replaceFirst("\\?$", " (yes/no)? "))) {
             throw new Refusal(
                     "refused, for it could split the cluster; when you have seen that they are off, give --others-are-off");
         }
-        boolean isLowered = expected < all;
+        boolean isLowered = expected < outlook.all;
         if (isLowered) {
-            Files.writeString(LOWERED, Integer.toString(present));
+            Files.writeString(LOWERED, Integer.toString(outlook.present));
         }
         RingEngine.tell(cluster -> cluster.votes().setExpected(expected));
         EtcPve.awaitWritable(WRITABLE_SECONDS);
-        operator.tell(
-                "Quorum needs " + quorum + " of " + expected + " votes now, and " + EtcPve.ROOT + " can be written.");
+        operator.tell("Quorum needs " + outlook.quorum + " of " + expected + " votes now, and " + EtcPve.ROOT
+                + " can be written.");
         if (isLowered) {
-            operator.tell("Do not do the same on " + ListedNode.names(absent) + ". All " + all
+            operator.tell("Do not do the same on " + ListedNode.names(outlook.absent) + ". All " + outlook.all
                     + " votes are expected again when most of them are back.");
         }
     }

@@ -13,34 +13,64 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.LinkKeys;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.conf.NodeAddition;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.MachineLock;
 
 /**
  * {@code pvecm address}. Engines take a new link or the end of one while they run, but no other address on a link. Each step here leaves the ring
  * with a link that all have seen working, so it may be broken off anywhere.
  */
 public final class LinkChange implements AutoCloseable {
+    public static final Signature PARAMETERS =
+            Signature.NONE.required("link", ValueFormat.integer(0, LinkParameters.MAX_LINKS - 1));
+
     private final ConfChange change;
     private final Operator operator;
 
     /** For who has the {@link MachineLock}. */
     public LinkChange(Operator operator) throws IOException {
+        ClusterConf _ = requirePossible();
+        this.operator = operator;
+        this.change = ConfChange.begin(operator);
+    }
+
+    /** The cluster's configuration, if its links can be changed now. */
+    public static ClusterConf requirePossible() throws IOException {
         ClusterConf conf = EtcPve.requireCluster();
         if (!conf.totem("transport", "knet").equals("knet")) {
             throw new Refusal("only the transport knet can change its links while it runs");
         }
         EveryNode.requireOnline(conf);
-        this.operator = operator;
-        this.change = ConfChange.begin(operator);
+        return conf;
+    }
+
+    /** Of words like {@code NODE=ADDRESS}. */
+    public static Map<String, String> addresses(List<String> words) throws Refusal {
+        Map<String, String> addresses = new TreeMap<>();
+        for (String word : words) {
+            String[] parts = word.split("=", 2);
+            if (parts.length < 2
+                    || ValueFormat.ADDRESS.objection(parts[0], parts[1]) != null
+                    || addresses.put(parts[0], parts[1]) != null) {
+                throw new Refusal(Refusal.Kind.PARAMETER, "'" + word + "' is not NODE=ADDRESS, or names a node twice");
+            }
+        }
+        return addresses;
     }
 
     /** @param addresses of every node, by its name */
     public void add(int link, Map<String, String> addresses) throws IOException {
-        ClusterConf conf = EtcPve.conf();
+        requireNew(EtcPve.conf(), link, addresses);
+        add(link, addresses, Map.of());
+    }
+
+    public static void requireNew(ClusterConf conf, int link, Map<String, String> addresses) throws Refusal {
         if (conf.links().contains(link)) {
             throw new Refusal("the cluster has a link " + link + " already");
         }
@@ -51,7 +81,6 @@ public final class LinkChange implements AutoCloseable {
             throw new Refusal(
                     "give NODE=ADDRESS, with an address of its own, for each of " + ListedNode.names(conf.nodes()));
         }
-        add(link, addresses, Map.of());
     }
 
     private void add(int link, Map<String, String> addresses, Map<String, String> options) throws IOException {
@@ -71,33 +100,44 @@ public final class LinkChange implements AutoCloseable {
         operator.tell("link " + link + " works between all nodes");
     }
 
-    public void remove(int link) throws IOException {
-        SortedSet<Integer> others = EtcPve.conf().links();
+    /** The other links; refuses if there is none, or not this one. */
+    public static SortedSet<Integer> remaining(ClusterConf conf, int link) throws Refusal {
+        SortedSet<Integer> others = conf.links();
         if (!others.remove(link) || others.isEmpty()) {
             throw new Refusal(
                     others.isEmpty() ? "link " + link + " is the only one" : "the cluster has no link " + link);
         }
+        return others;
+    }
+
+    public void remove(int link) throws IOException {
+        SortedSet<Integer> others = remaining(EtcPve.conf(), link);
         EveryNode.require(EtcPve.conf(), others);
         operator.tell("removing link " + link);
         EveryNode.require(change.publish(conf -> conf.removeLink(link)), others);
     }
 
-    /** A spare link with the new addresses carries the ring meanwhile, and proves them first. */
-    public void move(int link, Map<String, String> changed) throws IOException {
-        ClusterConf conf = EtcPve.conf();
+    /** The link that would carry the ring during a {@link #move}; refuses one that cannot be made. */
+    public static int spareFor(ClusterConf conf, int link, Map<String, String> changed) throws IOException {
         if (!conf.links().contains(link)) {
             throw new Refusal("the cluster has no link " + link);
         }
-        Map<String, String> addresses = new TreeMap<>();
-        conf.nodes().forEach(node -> addresses.put(node.name(), node.addresses().getOrDefault(link, "")));
         for (var node : changed.entrySet()) {
             NodeAddition.requireFree(conf, conf.requiredNode(node.getKey()).name(), List.of(node.getValue()));
-            addresses.put(node.getKey(), node.getValue());
         }
-        int spare = IntStream.range(0, LinkParameters.MAX_LINKS)
+        return IntStream.range(0, LinkParameters.MAX_LINKS)
                 .filter(number -> !conf.links().contains(number))
                 .findFirst()
                 .orElseThrow(() -> new Refusal("all 8 links are in use; remove this one, and add it again"));
+    }
+
+    /** A spare link with the new addresses carries the ring meanwhile, and proves them first. */
+    public void move(int link, Map<String, String> changed) throws IOException {
+        ClusterConf conf = EtcPve.conf();
+        int spare = spareFor(conf, link, changed);
+        Map<String, String> addresses = new TreeMap<>();
+        conf.nodes().forEach(node -> addresses.put(node.name(), node.addresses().getOrDefault(link, "")));
+        addresses.putAll(changed);
         add(spare, addresses, Map.of());
         try {
             remove(link);
