@@ -27,7 +27,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-embedded</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-web</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-web</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>

@@ -13,6 +13,7 @@ module org.quorate.cli {
     requires org.quorate.pmxcfs;
     requires org.quorate.posix;
     requires org.quorate.runtime;
+    requires org.quorate.web;
     requires info.picocli;
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qnet;

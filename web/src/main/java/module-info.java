@@ -7,4 +7,10 @@ module org.quorate.web {
     requires com.fasterxml.jackson.databind;
     requires static transitive org.jspecify;
     requires jdk.httpserver;
+
+    exports org.quorate.web;
+
+    // the records of a view become JSON
+    opens org.quorate.web.dashboard to
+            com.fasterxml.jackson.databind;
 }

@@ -57,6 +57,7 @@ import picocli.CommandLine.Command;
             DoctorCommand.class,
             HistoryCommand.class,
             ExplainCommand.class,
+            DashboardCommand.class,
             NodeCommands.Start.class,
             NodeCommands.Stop.class,
             NodeCommands.Kill.class,

@@ -1,40 +1,39 @@
 package org.quorate.web;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URLDecoder;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.HttpsPeer;
+import org.quorate.web.acts.Acts;
 
-/** Between HTTP and {@link ClusterApi}: parameters, ticket and CSRF token, the envelope of the answer (spec 70 §5). */
+/** Between HTTP and the requests below {@code /api2/json}: who answers which, and the envelope of the answer (spec 70 §5). */
 final class ApiHandler implements HttpHandler {
-    private static final int MAX_BODY_BYTES = 256 << 10;
-    private static final Pattern COOKIE = Pattern.compile("(?:^|;)\\s?" + HttpsPeer.COOKIE + "=\"?([^;\"]*)");
-
     private final Operator log;
+    private final TicketKey key;
+    private final Access access;
+    private final Supplier<JsonNode> facts;
+    private final Acts acts;
     private final ClusterApi api;
     private final Logins logins;
 
-    ApiHandler(Operator log) {
+    ApiHandler(Operator log, TicketKey key, Access access, Supplier<JsonNode> facts, Acts acts) {
         this.log = log;
+        this.key = key;
+        this.access = access;
+        this.facts = facts;
+        this.acts = acts;
         this.api = new ClusterApi(log);
-        this.logins = new Logins(log);
+        this.logins = new Logins(log, key);
     }
 
     @Override
@@ -67,68 +66,32 @@ final class ApiHandler implements HttpHandler {
     private JsonNode data(HttpExchange exchange) throws IOException {
         String method = exchange.getRequestMethod();
         String path = exchange.getRequestURI().getPath().substring(HttpsPeer.PREFIX.length());
-        Map<String, String> parameters = parameters(exchange);
-        if (method.equals("POST") && path.equals("/access/ticket")) {
-            return logins.login(exchange.getRemoteAddress().getAddress().getHostAddress(), parameters);
-        }
-        return api.answer(user(exchange), method, path, parameters);
-    }
-
-    private static String user(HttpExchange exchange) throws IOException {
-        Matcher cookie = COOKIE.matcher(header(exchange, "Cookie"));
-        if (!cookie.find()) {
-            return ClusterApi.NOBODY;
-        }
-        String ticket = decode(cookie.group(1));
-        Tickets tickets = Tickets.ofCluster();
-        String user = tickets.user(ticket)
-                .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_LOGGED_IN, "permission denied - invalid PVE ticket"));
-        if (!exchange.getRequestMethod().equals("GET")
-                && !Secrets.areEqual(header(exchange, HttpsPeer.CSRF_HEADER), tickets.csrfToken(ticket))) {
-            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "Permission denied - invalid csrf token");
-        }
-        return user;
-    }
-
-    private static Map<String, String> parameters(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
-        if (body.length > MAX_BODY_BYTES) {
-            throw new Refusal(Refusal.Kind.PARAMETER, "a request has at most " + MAX_BODY_BYTES + " bytes");
-        }
-        Map<String, String> parameters =
-                form(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""));
-        if (body.length == 0 || !header(exchange, "Content-Type").startsWith("application/json")) {
-            parameters.putAll(form(new String(body, UTF_8)));
-        } else if (ApiJson.parse(body) instanceof ObjectNode object) {
-            parameters.putAll(ApiJson.texts(object));
-        } else {
-            throw new Refusal(Refusal.Kind.PARAMETER, "the request is no JSON object");
-        }
-        // what browsers add to get past their caches
-        parameters.remove("_dc");
-        return parameters;
-    }
-
-    private static Map<String, String> form(String text) throws Refusal {
-        Map<String, String> parameters = new TreeMap<>();
-        for (String pair : text.split("&")) {
-            String[] parts = pair.split("=", 2);
-            if (!pair.isEmpty()) {
-                parameters.put(decode(parts[0]), parts.length < 2 ? "" : decode(parts[1]));
+        String from = exchange.getRemoteAddress().getAddress().getHostAddress();
+        Map<String, String> parameters = Parameters.of(exchange);
+        if (method.equals("GET") && path.equals(FactsAnswer.PATH)) {
+            if (!access.mayHaveFacts(exchange)) {
+                throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "No ticket, and " + from + " is no node's address");
             }
+            return facts.get();
         }
-        return parameters;
+        if (method.equals("POST") && path.equals("/access/ticket")) {
+            return logins.login(from, parameters);
+        }
+        String user = access.user(exchange);
+        if (method.equals("POST") && path.startsWith(Acts.PATH)) {
+            return act(user, from, path.substring(Acts.PATH.length()), parameters);
+        }
+        key.requireAnsweringTree();
+        return api.answer(user, method, path, parameters);
     }
 
-    private static String decode(String text) throws Refusal {
-        try {
-            return URLDecoder.decode(text, UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw new Refusal(Refusal.Kind.PARAMETER, "a % is not followed by two hexadecimal digits");
+    private JsonNode act(String user, String from, String name, Map<String, String> parameters) throws IOException {
+        if (!user.equals(Tickets.ROOT)) {
+            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "an act needs the login of " + Tickets.ROOT);
         }
-    }
-
-    private static String header(HttpExchange exchange, String name) {
-        return Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst(name), "");
+        if (!name.equals(Acts.MAINTENANCE)) {
+            key.requireAnsweringTree();
+        }
+        return acts.answer(user + " from " + from, name, parameters);
     }
 }

@@ -1,28 +1,41 @@
 package org.quorate.web;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.gather.FactsAnswer;
+import org.quorate.diagnosis.gather.Gatherer;
+import org.quorate.diagnosis.gather.MachineSurvey;
+import org.quorate.diagnosis.gather.Site;
 import org.quorate.management.Operator;
 import org.quorate.management.api.Upkeep;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.host.Waiting;
+import org.quorate.management.keys.Certificates;
 import org.quorate.management.peer.HttpsPeer;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.Accounts;
+import org.quorate.web.acts.Acts;
+import org.quorate.web.dashboard.Dashboard;
 
-/** The process of {@code quorate-api.service}: the join's other end, and the node's {@link Upkeep}. Its standard output is the journal. */
+/** The process of {@code quorate-api.service}: port 8006, and the node's {@link Upkeep}. Its standard output is the journal. */
 public final class ApiService {
     private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Path LOGIN_DEMAND = Path.of("/etc/quorate/dashboard-needs-login");
 
     private ApiService() {}
 
     public static void main(String[] arguments) throws IOException, GeneralSecurityException {
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         if (arguments.length > 0) {
-            System.out.println("Usage: quorate api\nThe process of quorate-api.service: answers joins on port "
-                    + HttpsPeer.PORT + ". It has no options.");
+            System.out.println(
+                    "Usage: quorate api\nThe process of quorate-api.service: answers joins, and serves the dashboard and metrics, on port "
+                            + HttpsPeer.PORT + ". It has no options.");
             System.exit(List.of("-h", "--help").contains(arguments[0]) ? 0 : 64);
         }
         if (Accounts.effectiveUser() != 0) {
@@ -43,12 +56,40 @@ public final class ApiService {
         if (ThisMachine.hasPveproxy()) {
             log.tell("port " + HttpsPeer.PORT + " is left to pveproxy");
         }
-        Upkeep upkeep = new Upkeep(log, new Listeners(log)::update);
+        Listeners listeners = listeners(log);
+        Upkeep upkeep = new Upkeep(log);
         // not later: ending a join starts and stops units, which must not wait for this one
         SystemdNotify.fromEnvironment().ready();
-        while (true) {
-            upkeep.run();
+        // beside the listeners, for it hangs when /etc/pve does
+        Thread chores = Thread.ofPlatform().daemon().name("upkeep").start(() -> keepUp(upkeep, log));
+        while (chores.isAlive()) {
+            listeners.update();
             Waiting.pause(PAUSE);
+        }
+        System.exit(1);
+    }
+
+    private static Listeners listeners(Operator log) throws GeneralSecurityException {
+        Gatherer gatherer = new Gatherer(Site.machine());
+        Supplier<NodeFacts> own = () -> gatherer.gather(Gatherer.USUAL_BUDGET);
+        TicketKey key = new TicketKey(Certificates.TICKET_KEY);
+        NodeAddresses nodes = new NodeAddresses(ThisMachine.COROSYNC_CONF);
+        Access access = new Access(key, nodes, LOGIN_DEMAND);
+        return new Listeners(
+                log,
+                nodes,
+                new ApiHandler(log, key, access, () -> FactsAnswer.of(gatherer), new Acts(own, log)),
+                new Pages(new Dashboard(new MachineSurvey(gatherer, true), access::mayLook, true), own));
+    }
+
+    private static void keepUp(Upkeep upkeep, Operator log) {
+        try {
+            while (true) {
+                upkeep.run();
+                Waiting.pause(PAUSE);
+            }
+        } catch (InterruptedIOException e) {
+            log.warn("the upkeep was interrupted; the service ends");
         }
     }
 }

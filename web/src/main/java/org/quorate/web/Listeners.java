@@ -1,9 +1,11 @@
 package org.quorate.web;
 
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManager;
@@ -19,65 +20,84 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.quorate.base.IpAddress;
 import org.quorate.management.Operator;
-import org.quorate.management.conf.ClusterConf;
-import org.quorate.management.host.FileTrees;
+import org.quorate.management.Refusal;
 import org.quorate.management.host.ThisMachine;
+import org.quorate.management.keys.Certificates;
 import org.quorate.management.peer.HttpsPeer;
 
-/** Port 8006 on the loopback address, on that of the node's name and on those of its links, and nowhere else. */
+/** Port 8006 on the loopback address, on that of the node's name and on those of its links, and nowhere else. Nothing here waits for /etc/pve. */
 final class Listeners {
-    /** Of each address; each may have a thread. */
-    private static final int MAX_CONNECTIONS = 128;
-
-    private static final int REQUEST_SECONDS = 20;
-    private static final int MAX_HEADER_BYTES = 16 << 10;
+    private static final Path SELF_SIGNED = Path.of("/var/lib/quorate/self-signed.pem");
 
     private final Operator log;
-    private final ApiHandler handler;
+    private final NodeAddresses nodes;
+    private final HttpHandler api;
+    private final HttpHandler pages;
     private final NodeIdentity identity;
     private final SSLContext tls = SSLContext.getInstance("TLS");
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<IpAddress, HttpsServer> servers = new HashMap<>();
     private final Set<IpAddress> refused = new HashSet<>();
+    private String complaint = "";
 
-    Listeners(Operator log) throws GeneralSecurityException {
-        System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
-        System.setProperty("sun.net.httpserver.maxReqTime", Integer.toString(REQUEST_SECONDS));
-        System.setProperty("sun.net.httpserver.maxRspTime", Integer.toString(2 * HttpsPeer.CHANGE_SECONDS));
-        System.setProperty("sun.net.httpserver.maxReqHeaderSize", Integer.toString(MAX_HEADER_BYTES));
-        System.setProperty("sun.net.httpserver.nodelay", "true");
+    Listeners(Operator log, NodeAddresses nodes, HttpHandler api, HttpHandler pages) throws GeneralSecurityException {
+        ServerLimits.apply();
         this.log = log;
-        this.handler = new ApiHandler(log);
-        this.identity = new NodeIdentity(log);
+        this.nodes = nodes;
+        this.api = api;
+        this.pages = pages;
+        this.identity = new NodeIdentity(() -> Certificates.served(ThisMachine.name()), log);
         tls.init(new KeyManager[] {identity}, new TrustManager[0], null);
     }
 
-    /** Follows the addresses as they come and go. */
-    void update() throws IOException {
-        Set<IpAddress> wanted =
-                ThisMachine.hasPveproxy() || (servers.isEmpty() && !identity.refresh()) ? Set.of() : addresses();
+    /** Follows the addresses as they come and go. A failure is told once. */
+    void update() {
+        try {
+            follow();
+            complaint = "";
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            String text = e instanceof GeneralSecurityException
+                    ? String.valueOf(e.getMessage())
+                    : Refusal.of(e).text();
+            if (!text.equals(complaint)) {
+                log.warn("listening has failed, and is tried again: " + text);
+            }
+            complaint = text;
+        }
+    }
+
+    private void follow() throws IOException, GeneralSecurityException {
+        Set<IpAddress> wanted = new HashSet<>();
+        if (!ThisMachine.hasPveproxy()) {
+            String name = ThisMachine.name();
+            identity.prepare(SELF_SIGNED, name);
+            // each as soon as it is known, for a name service may take long over the next
+            want(IpAddress.of("127.0.0.1"), wanted);
+            nodes.update();
+            List<IpAddress> own = ThisMachine.interfaces().stream()
+                    .map(each -> each.address())
+                    .toList();
+            for (IpAddress address : nodes.all()) {
+                if (servers.containsKey(address) || own.stream().anyMatch(address::isSameAddress)) {
+                    want(address, wanted);
+                }
+            }
+            IpAddress named = ThisMachine.addressOf(name).orElse(null);
+            if (named != null) {
+                want(named, wanted);
+            }
+        }
         for (IpAddress address : List.copyOf(servers.keySet())) {
             if (!wanted.contains(address)) {
                 Objects.requireNonNull(servers.remove(address)).stop(1);
             }
         }
-        for (IpAddress address : wanted) {
-            if (!servers.containsKey(address)) {
-                listen(address);
-            }
-        }
     }
 
-    private static Set<IpAddress> addresses() throws IOException {
-        Set<IpAddress> addresses = new TreeSet<>(Set.of(IpAddress.of("127.0.0.1")));
-        String name = ThisMachine.name();
-        ThisMachine.addressOf(name).ifPresent(addresses::add);
-        ClusterConf.parse(ThisMachine.COROSYNC_CONF.toString(), FileTrees.bytes(ThisMachine.COROSYNC_CONF))
-                .node(name)
-                .ifPresent(node -> node.addresses()
-                        .values()
-                        .forEach(host -> ThisMachine.resolve(host).ifPresent(addresses::add)));
-        return addresses;
+    private void want(IpAddress address, Set<IpAddress> wanted) throws IOException {
+        if (wanted.add(address) && !servers.containsKey(address)) {
+            listen(address);
+        }
     }
 
     private void listen(IpAddress address) throws IOException {
@@ -94,7 +114,8 @@ final class Listeners {
         }
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(threads);
-        server.createContext(HttpsPeer.PREFIX + '/', handler);
+        server.createContext(HttpsPeer.PREFIX + '/', api);
+        server.createContext("/", pages);
         server.start();
         servers.put(address, server);
         refused.remove(address);

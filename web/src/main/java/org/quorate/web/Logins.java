@@ -26,15 +26,17 @@ final class Logins {
 
     private final Set<String> trying = new HashSet<>();
     private final Operator log;
+    private final TicketKey key;
 
-    Logins(Operator log) {
+    Logins(Operator log, TicketKey key) {
         this.log = log;
+        this.key = key;
     }
 
     JsonNode login(String from, Map<String, String> parameters) throws IOException {
         String name = parameters.getOrDefault("username", "");
         String user = name.contains("@") ? name : name + '@' + parameters.getOrDefault("realm", "");
-        Tickets tickets = Tickets.ofCluster();
+        Tickets tickets = key.tickets();
         begin(from);
         try {
             long start = System.nanoTime();
@@ -58,14 +60,14 @@ final class Logins {
                 .put(HttpsPeer.CSRF_HEADER, tickets.csrfToken(ticket));
     }
 
-    private static @Nullable String objection(String user, String password, String from, Tickets tickets)
-            throws IOException {
+    private @Nullable String objection(String user, String password, String from, Tickets tickets) throws IOException {
         if (user.equals(Tickets.ROOT)) {
             // a ticket in the place of the password renews a login
             return tickets.user(password).equals(Optional.of(user))
                     ? null
                     : Pam.objection("quorate", "root", password, from);
         }
+        key.requireAnsweringTree();
         return Secrets.areEqual(user, Invitation.userOf(password)) && Invitation.isOpen(user)
                 ? null
                 : "no such user or invitation";

@@ -7,50 +7,82 @@ import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.Operator;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Openssl;
 
-/** The certificate that this node shows. It is looked up for each connection, as a join or {@code updatecerts} replaces it. */
+/**
+ * The certificate that this node shows. It is looked up for each connection, as a join or {@code updatecerts} replaces it and others then expect the
+ * new one at once. While the tree is away or hangs the last one stays; before there was one, the node shows one that it has signed itself.
+ */
 final class NodeIdentity extends X509ExtendedKeyManager {
-    private record Loaded(List<X509Certificate> chain, PrivateKey key) {}
+    /** For a look at the tree. Short, for those who ask for facts have little time. */
+    private static final Duration GLANCE = Duration.ofMillis(400);
+    /** For the key of a new certificate, when the tree has just answered. */
+    private static final Duration LOADING = Duration.ofSeconds(8);
 
+    /** Tells the certificate's file in the tree, and may hang like it. */
+    @FunctionalInterface
+    interface Served {
+        Path file() throws IOException;
+    }
+
+    private final Served served;
     private final Operator log;
-    private @Nullable Loaded loaded;
-    private String complaint = "";
+    private final TreeReading reading = new TreeReading(this::load);
+    /** By alias, with the former one: a handshake that has chosen it asks for its parts later. */
+    private final Map<String, Identity> recent = new ConcurrentHashMap<>();
 
-    NodeIdentity(Operator log) {
+    private volatile @Nullable Identity shown;
+    private volatile boolean isLoading;
+    private volatile String complaint = "";
+
+    NodeIdentity(Served served, Operator log) {
+        this.served = served;
         this.log = log;
     }
 
-    /** The last one stays while the file system is away. */
-    @Override
-    public synchronized @Nullable String chooseEngineServerAlias(
-            String keyType, Principal[] issuers, SSLEngine engine) {
-        if (loaded == null || loaded.key.getAlgorithm().equals(keyType)) {
-            refresh();
+    /** Sees to it that there is one to show. */
+    void prepare(Path selfSigned, String node) throws IOException, GeneralSecurityException {
+        refresh();
+        if (shown == null) {
+            Identity own = SelfSigned.of(selfSigned, node, log);
+            synchronized (this) {
+                if (shown == null) {
+                    show(own, selfSigned);
+                }
+            }
         }
-        return loaded != null && loaded.key.getAlgorithm().equals(keyType) ? "node" : null;
     }
 
-    /** Whether there is one to show. */
-    synchronized boolean refresh() {
+    private void refresh() {
+        if (!reading.await(GLANCE) && isLoading) {
+            boolean _ = reading.await(LOADING);
+        }
+    }
+
+    private void load() {
         try {
-            Path file = Certificates.served(ThisMachine.name());
+            Path file = served.file();
             List<X509Certificate> chain = Openssl.chain(file);
-            if (!chain.isEmpty() && (loaded == null || !loaded.chain.equals(chain))) {
-                loaded = new Loaded(
-                        chain,
-                        Openssl.privateKey(
-                                Certificates.keyOf(file),
-                                chain.getFirst().getPublicKey().getAlgorithm()));
-                log.tell("showing " + file + ", fingerprint " + Certificates.fingerprint(chain.getFirst()));
+            Identity former = shown;
+            if (!chain.isEmpty() && (former == null || !former.chain().equals(chain))) {
+                isLoading = true;
+                show(
+                        new Identity(
+                                chain,
+                                Openssl.privateKey(
+                                        Certificates.keyOf(file),
+                                        chain.getFirst().getPublicKey().getAlgorithm())),
+                        file);
             }
         } catch (IOException | GeneralSecurityException e) {
             String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
@@ -58,18 +90,36 @@ final class NodeIdentity extends X509ExtendedKeyManager {
                 log.warn("cannot use this node's certificate; try 'pvecm updatecerts': " + text);
             }
             complaint = text;
+        } finally {
+            isLoading = false;
         }
-        return loaded != null;
+    }
+
+    private synchronized void show(Identity next, Path file) {
+        Identity former = shown;
+        recent.values().removeIf(each -> !each.equals(former));
+        recent.put(next.fingerprint(), next);
+        shown = next;
+        log.tell("showing " + file + ", fingerprint " + next.fingerprint());
     }
 
     @Override
-    public synchronized X509Certificate[] getCertificateChain(String alias) {
-        return Objects.requireNonNull(loaded).chain.toArray(X509Certificate[]::new);
+    public @Nullable String chooseEngineServerAlias(
+            String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+        // for each type that a handshake tries: the new certificate may have another than the one before
+        refresh();
+        Identity now = shown;
+        return now != null && now.key().getAlgorithm().equals(keyType) ? now.fingerprint() : null;
     }
 
     @Override
-    public synchronized PrivateKey getPrivateKey(String alias) {
-        return Objects.requireNonNull(loaded).key;
+    public X509Certificate[] getCertificateChain(String alias) {
+        return Objects.requireNonNull(recent.get(alias)).chain().toArray(X509Certificate[]::new);
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String alias) {
+        return Objects.requireNonNull(recent.get(alias)).key();
     }
 
     // The server works with engines, and is nobody's client.

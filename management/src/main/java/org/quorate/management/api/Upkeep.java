@@ -29,19 +29,16 @@ public final class Upkeep {
 
     /** Something that is done again and again. */
     @FunctionalInterface
-    public interface Chore {
+    private interface Chore {
         void run() throws IOException;
     }
 
     private final Operator log;
-    private final Chore listening;
     private final Map<String, String> complaints = new HashMap<>();
     private @Nullable Probation watched;
     private long watchedSinceNanos;
 
-    /** @param listening keeps the service on the right addresses */
-    public Upkeep(Operator log, Chore listening) {
-        this.listening = listening;
+    public Upkeep(Operator log) {
         this.log = log;
     }
 
@@ -55,7 +52,6 @@ public final class Upkeep {
                 "copying ssh keys",
                 () -> ifFree(!JoinJournal.isPending() && SshKeys.wantedCopy() != null, SshKeys::keepCopy));
         attempt("making certificates", () -> ifFree(lacksCertificate(), () -> new Certificates(log).update(false)));
-        attempt("listening", listening);
         attempt(
                 "giving locks back",
                 () -> ifFree(!TreeLock.noted().isEmpty() && EtcPve.isQuorate(), () -> TreeLock.giveBackAll(log)));

@@ -19,12 +19,13 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.FileTrees;
+import org.quorate.management.host.MachineLock;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.host.TreeLock;
 
 /** The cluster's authority, the certificates of its nodes and the keys of its logins (spec 70 §1.9). For who has the {@link MachineLock}. */
 public final class Certificates {
-    static final Path TICKET_KEY = EtcPve.PRIVATE.resolve("authkey.key");
+    public static final Path TICKET_KEY = EtcPve.PRIVATE.resolve("authkey.key");
     private static final Path TICKET_PUBLIC_KEY = EtcPve.ROOT.resolve("authkey.pub");
     private static final Path WWW_KEY = EtcPve.ROOT.resolve("pve-www.key");
     private static final Path CA_KEY = EtcPve.PRIVATE.resolve("pve-root-ca.key");

@@ -1,0 +1,66 @@
+package org.quorate.web;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.management.Refusal;
+import org.quorate.management.api.ClusterApi;
+import org.quorate.management.host.ThisMachine;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.keys.Tickets;
+import org.quorate.management.peer.HttpsPeer;
+
+/** Who makes a request, and whether he may look at the cluster. */
+final class Access {
+    private static final Pattern COOKIE = Pattern.compile("(?:^|;)\\s?" + HttpsPeer.COOKIE + "=\"?([^;\"]*)");
+
+    private final TicketKey key;
+    private final NodeAddresses nodes;
+    private final Path loginDemand;
+
+    /** @param loginDemand while this file is there, looking needs a login */
+    Access(TicketKey key, NodeAddresses nodes, Path loginDemand) {
+        this.key = key;
+        this.nodes = nodes;
+        this.loginDemand = loginDemand;
+    }
+
+    /** As proven by the ticket and, for a change, the CSRF token. */
+    String user(HttpExchange exchange) throws Refusal {
+        Matcher cookie = COOKIE.matcher(Parameters.header(exchange, "Cookie"));
+        if (!cookie.find()) {
+            return ClusterApi.NOBODY;
+        }
+        String ticket = Parameters.decode(cookie.group(1));
+        Tickets tickets = key.tickets();
+        String user = tickets.user(ticket)
+                .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_LOGGED_IN, "permission denied - invalid PVE ticket"));
+        if (!exchange.getRequestMethod().equals("GET")
+                && !Secrets.areEqual(Parameters.header(exchange, HttpsPeer.CSRF_HEADER), tickets.csrfToken(ticket))) {
+            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "Permission denied - invalid csrf token");
+        }
+        return user;
+    }
+
+    boolean mayLook(HttpExchange exchange) {
+        try {
+            // not "exists": where that cannot be told, the login is demanded
+            return Files.notExists(loginDemand, LinkOption.NOFOLLOW_LINKS)
+                    || user(exchange).equals(Tickets.ROOT);
+        } catch (Refusal unproven) {
+            return false;
+        }
+    }
+
+    /** Nodes ask each other without a login, for they may have no key in common when it matters. */
+    boolean mayHaveFacts(HttpExchange exchange) {
+        InetAddress from = exchange.getRemoteAddress().getAddress();
+        return from.isLoopbackAddress()
+                || nodes.all().stream().map(ThisMachine::inet).anyMatch(from::equals)
+                || mayLook(exchange);
+    }
+}

@@ -1,0 +1,13 @@
+package org.quorate.web;
+
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.quorate.management.keys.Certificates;
+
+/** A certificate with its key. */
+record Identity(List<X509Certificate> chain, PrivateKey key) {
+    String fingerprint() {
+        return Certificates.fingerprint(chain.getFirst());
+    }
+}

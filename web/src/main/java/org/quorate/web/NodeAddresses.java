@@ -1,0 +1,74 @@
+package org.quorate.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.quorate.base.IpAddress;
+import org.quorate.management.Refusal;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.host.FileTrees;
+import org.quorate.management.host.ThisMachine;
+
+/**
+ * The addresses of all nodes in corosync.conf. They are picked from its lines, and none is forgotten while the file cannot be parsed: a broken file
+ * must not hide the node that would tell of it. One thread calls {@link #update}.
+ */
+final class NodeAddresses {
+    private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*ring[0-7]_addr\\s*:\\s*(\\S+)");
+    private static final Duration RESOLVE_EVERY = Duration.ofMinutes(1);
+
+    private final Path file;
+    /** By the file's word. A name keeps what it stood for, as a running engine does. */
+    private final Map<String, Set<IpAddress>> known = new HashMap<>();
+
+    private String lastText = "";
+    private long resolvedNanos = System.nanoTime();
+    private volatile Set<IpAddress> all = Set.of();
+
+    NodeAddresses(Path file) {
+        this.file = file;
+    }
+
+    /** As of the last update; for any thread. */
+    Set<IpAddress> all() {
+        return all;
+    }
+
+    void update() throws IOException {
+        String text = FileTrees.text(file);
+        boolean hasUnresolved = known.containsValue(Set.of());
+        if (text.equals(lastText) && !hasUnresolved && System.nanoTime() - resolvedNanos < RESOLVE_EVERY.toNanos()) {
+            return;
+        }
+        List<String> hosts =
+                ADDRESS.matcher(text).results().map(found -> found.group(1)).toList();
+        if (isWhole(text)) {
+            known.keySet().retainAll(hosts);
+        }
+        for (String host : hosts) {
+            Set<IpAddress> addresses = known.computeIfAbsent(host, _ -> new HashSet<>());
+            ThisMachine.resolve(host).ifPresent(addresses::add);
+        }
+        all = known.values().stream().flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
+        lastText = text;
+        resolvedNanos = System.nanoTime();
+    }
+
+    private boolean isWhole(String text) {
+        try {
+            ClusterConf _ = ClusterConf.parse(file.toString(), text.getBytes(UTF_8));
+            return true;
+        } catch (Refusal broken) {
+            return false;
+        }
+    }
+}

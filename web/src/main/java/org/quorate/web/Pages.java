@@ -1,0 +1,26 @@
+package org.quorate.web;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.web.dashboard.Dashboard;
+import org.quorate.web.metrics.MetricsHandler;
+
+/** What both servers have: the dashboard, the metrics, and the description of the API. */
+final class Pages implements HttpHandler {
+    private final Dashboard dashboard;
+    private final Map<String, HttpHandler> others;
+
+    Pages(Dashboard dashboard, Supplier<NodeFacts> own) {
+        this.dashboard = dashboard;
+        this.others = Map.of("/metrics", new MetricsHandler(own), "/openapi.json", new OpenApiHandler());
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        others.getOrDefault(exchange.getRequestURI().getPath(), dashboard).handle(exchange);
+    }
+}

@@ -1,0 +1,62 @@
+package org.quorate.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.quorate.management.Refusal;
+import org.quorate.management.peer.ApiJson;
+
+/** What a request says, in its query, a form or JSON. */
+final class Parameters {
+    private static final int MAX_BODY_BYTES = 256 << 10;
+
+    private Parameters() {}
+
+    static Map<String, String> of(HttpExchange exchange) throws IOException {
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) {
+            throw new Refusal(Refusal.Kind.PARAMETER, "a request has at most " + MAX_BODY_BYTES + " bytes");
+        }
+        Map<String, String> parameters =
+                form(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""));
+        if (body.length == 0 || !header(exchange, "Content-Type").startsWith("application/json")) {
+            parameters.putAll(form(new String(body, UTF_8)));
+        } else if (ApiJson.parse(body) instanceof ObjectNode object) {
+            parameters.putAll(ApiJson.texts(object));
+        } else {
+            throw new Refusal(Refusal.Kind.PARAMETER, "the request is no JSON object");
+        }
+        // what browsers add to get past their caches
+        parameters.remove("_dc");
+        return parameters;
+    }
+
+    private static Map<String, String> form(String text) throws Refusal {
+        Map<String, String> parameters = new TreeMap<>();
+        for (String pair : text.split("&")) {
+            String[] parts = pair.split("=", 2);
+            if (!pair.isEmpty()) {
+                parameters.put(decode(parts[0]), parts.length < 2 ? "" : decode(parts[1]));
+            }
+        }
+        return parameters;
+    }
+
+    static String decode(String text) throws Refusal {
+        try {
+            return URLDecoder.decode(text, UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(Refusal.Kind.PARAMETER, "a % is not followed by two hexadecimal digits");
+        }
+    }
+
+    static String header(HttpExchange exchange, String name) {
+        return Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst(name), "");
+    }
+}

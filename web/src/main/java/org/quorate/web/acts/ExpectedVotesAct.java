@@ -1,0 +1,44 @@
+package org.quorate.web.acts;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.change.ExpectedVotes;
+import org.quorate.management.conf.ListedNode;
+
+/** {@code pvecm expected}. */
+final class ExpectedVotesAct implements Act {
+    @Override
+    public Signature parameters() {
+        return Signature.NONE.required("expected", ValueFormat.atLeast(1));
+    }
+
+    @Override
+    public Plan plan(Given given) throws IOException {
+        int expected = given.number("expected", 0);
+        ExpectedVotes.Outlook outlook = ExpectedVotes.outlook(expected);
+        List<String> effects = new ArrayList<>();
+        effects.add("Quorum will need " + outlook.quorum() + " of " + expected
+                + " votes, on all nodes of this ring. Present: " + outlook.present() + '.');
+        if (expected < outlook.all()) {
+            effects.add("/etc/pve can then be written without " + ListedNode.names(outlook.absent())
+                    + ". Do not do the same there.");
+        }
+        return new Plan(
+                "pvecm expected " + expected,
+                effects,
+                expected < outlook.all()
+                        ? "All " + outlook.all() + " votes are expected again as soon as most of them are back."
+                        : "Set the number again. corosync.conf, which has " + outlook.all() + " votes, is not changed.",
+                outlook.danger());
+    }
+
+    @Override
+    public void run(Given given, Operator operator) throws IOException {
+        ExpectedVotes.set(given.number("expected", 0), false, operator);
+    }
+}

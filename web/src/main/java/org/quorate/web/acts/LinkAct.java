@@ -1,0 +1,110 @@
+package org.quorate.web.acts;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.change.LinkChange;
+import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.conf.ListedNode;
+
+/** {@code pvecm address}. */
+final class LinkAct implements Act {
+    private static final String ALL_NODES =
+            "corosync.conf changes on all nodes, and their engines take it while they run.";
+
+    @Override
+    public Signature parameters() {
+        return LinkChange.PARAMETERS
+                .required(
+                        "verb",
+                        (_, verb) -> verb.matches("add|change|remove") ? null : "is none of add, change, remove")
+                .optional("addresses", ValueFormat.TEXT);
+    }
+
+    @Override
+    public Plan plan(Given given) throws IOException {
+        int link = given.number("link", 0);
+        Map<String, String> addresses = addresses(given);
+        ClusterConf conf = LinkChange.requirePossible();
+        String command = command(given.text("verb"), link, addresses);
+        Map<String, String> former = new TreeMap<>();
+        for (ListedNode node : conf.nodes()) {
+            former.put(node.name(), node.addresses().getOrDefault(link, ""));
+        }
+        return switch (given.text("verb")) {
+            case "add" -> {
+                LinkChange.requireNew(conf, link, addresses);
+                yield new Plan(
+                        command,
+                        List.of(
+                                "Link " + link + " is added: " + words(addresses) + '.',
+                                ALL_NODES,
+                                "It is taken away again unless each node reaches each other on it within 20 s."),
+                        command("remove", link, Map.of()),
+                        "");
+            }
+            case "change" -> {
+                int spare = LinkChange.spareFor(conf, link, addresses);
+                former.keySet().retainAll(addresses.keySet());
+                yield new Plan(
+                        command,
+                        List.of(
+                                "Link " + link + " gets new addresses: " + words(addresses)
+                                        + ". Those machines must have the old and the new one meanwhile.",
+                                "Link " + spare + " carries the ring in between, so firewalls must allow its port.",
+                                ALL_NODES),
+                        command("change", link, former),
+                        "");
+            }
+            default ->
+                new Plan(
+                        command,
+                        List.of(
+                                "Link " + link + " is removed, if all nodes reach each other on what remains: link "
+                                        + Words.all(LinkChange.remaining(conf, link)) + '.',
+                                ALL_NODES),
+                        command("add", link, former) + " (without the link's options, such as its priority)",
+                        "");
+        };
+    }
+
+    @Override
+    public void run(Given given, Operator operator) throws IOException {
+        int link = given.number("link", 0);
+        try (LinkChange change = new LinkChange(operator)) {
+            switch (given.text("verb")) {
+                case "add" -> change.add(link, addresses(given));
+                case "change" -> change.move(link, addresses(given));
+                default -> change.remove(link);
+            }
+        }
+    }
+
+    private static Map<String, String> addresses(Given given) throws Refusal {
+        String text = given.text("addresses").strip();
+        if (text.isEmpty() != given.text("verb").equals("remove")) {
+            throw new Refusal(
+                    Refusal.Kind.PARAMETER,
+                    text.isEmpty() ? "give NODE=ADDRESS" : "a link is removed without addresses");
+        }
+        return text.isEmpty() ? Map.of() : LinkChange.addresses(List.of(text.split("\\s+")));
+    }
+
+    private static String command(String verb, int link, Map<String, String> addresses) {
+        return ("pvecm address " + verb + ' ' + link + ' ' + words(addresses)).strip();
+    }
+
+    private static String words(Map<String, String> addresses) {
+        return addresses.entrySet().stream()
+                .map(each -> Words.quoted(each.getKey() + '=' + each.getValue()))
+                .collect(Collectors.joining(" "));
+    }
+}

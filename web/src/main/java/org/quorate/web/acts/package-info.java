@@ -1,0 +1,5 @@
+/** What the dashboard can change: each act first tells what it would do. */
+@NullMarked
+package org.quorate.web.acts;
+
+import org.jspecify.annotations.NullMarked;

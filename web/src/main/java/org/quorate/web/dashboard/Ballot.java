@@ -1,0 +1,56 @@
+package org.quorate.web.dashboard;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.QuorumDevice;
+import org.quorate.diagnosis.fact.Ring;
+
+/**
+ * The votes in the ring that counts.
+ *
+ * @param options of votequorum, as in corosync.conf
+ */
+record Ballot(long expected, long total, long quorum, List<Voter> voters, List<String> options) {
+    /** A node, or the quorum device. */
+    record Voter(String name, long votes, boolean cast, String state) {}
+
+    /** {@code null} if no engine tells of votes. */
+    static @Nullable Ballot of(ClusterFacts facts) {
+        Ring ring = facts.mainRing().orElse(null);
+        Ring.Votes votes = ring == null ? null : ring.votes();
+        if (ring == null || votes == null) {
+            return null;
+        }
+        List<Voter> voters = new ArrayList<>();
+        for (var node : ring.settings().nodes()) {
+            boolean isIn = ring.members().contains(node.id());
+            voters.add(new Voter(
+                    node.name(),
+                    votes.ofMembers().getOrDefault(node.id(), node.votes()),
+                    isIn,
+                    isIn ? "present" : "absent"));
+        }
+        if (ring.settings().hasDevice() || votes.flags().contains("device_registered")) {
+            voters.add(device(votes, facts.own().facts().device()));
+        }
+        List<String> options = votes.flags().stream()
+                .filter(flag -> !flag.equals("quorate") && !flag.startsWith("device_"))
+                .toList();
+        return new Ballot(votes.expected(), votes.total(), votes.quorum(), voters, options);
+    }
+
+    private static Voter device(Ring.Votes votes, @Nullable QuorumDevice device) {
+        boolean casts = votes.flags().contains("device_cast_vote");
+        String state = "votes for this ring";
+        if (!votes.flags().contains("device_registered")) {
+            state = "its service does not run";
+        } else if (!casts) {
+            state = device == null || device.obstacle().isEmpty()
+                    ? "does not vote for this ring"
+                    : "away: " + device.obstacle();
+        }
+        return new Voter("QDevice" + (device == null ? "" : " at " + device.host()), votes.ofDevice(), casts, state);
+    }
+}

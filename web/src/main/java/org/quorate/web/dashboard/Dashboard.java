@@ -1,0 +1,140 @@
+package org.quorate.web.dashboard;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import org.quorate.diagnosis.gather.Survey;
+
+/** Serves the page, its files, and at {@code /events} the stream that keeps it up to date. */
+public final class Dashboard implements HttpHandler {
+    /** A stream ends by itself, and the page opens another. The server's limit for an answer must be longer. */
+    public static final Duration STREAM = Duration.ofMinutes(2);
+
+    /** Each has a thread and a connection, and joins must find some left. */
+    static final int MOST_VIEWERS = 32;
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+    private static final String SCRIPT = "text/javascript; charset=utf-8";
+    private static final Map<String, String> TYPES = Map.of(
+            "index.html", "text/html; charset=utf-8",
+            "dashboard.css", "text/css; charset=utf-8",
+            "icon.svg", "image/svg+xml",
+            "dashboard.js", SCRIPT,
+            "dom.js", SCRIPT,
+            "words.js", SCRIPT,
+            "panels.js", SCRIPT,
+            "charts.js", SCRIPT,
+            "login.js", SCRIPT,
+            "acts.js", SCRIPT);
+
+    /** Who may see the cluster. The page's files are for all. */
+    @FunctionalInterface
+    public interface Audience {
+        boolean includes(HttpExchange exchange) throws IOException;
+    }
+
+    private final Feed feed;
+    private final Audience audience;
+    private final boolean offersActs;
+    private final Semaphore seats = new Semaphore(MOST_VIEWERS);
+
+    /** @param offersActs whether the same server takes logins and acts */
+    public Dashboard(Survey survey, Audience audience, boolean offersActs) {
+        this.feed = new Feed(survey, PAUSE);
+        this.audience = audience;
+        this.offersActs = offersActs;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Headers headers = exchange.getResponseHeaders();
+            headers.set("Content-Security-Policy", POLICY);
+            headers.set("Cache-Control", "no-store");
+            headers.set("X-Content-Type-Options", "nosniff");
+            headers.set("Referrer-Policy", "no-referrer");
+            String path = exchange.getRequestURI().getPath();
+            String name = path.equals("/") ? "index.html" : path.substring(1);
+            if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
+                headers.set("Allow", "GET, HEAD");
+                refuse(exchange, HttpURLConnection.HTTP_BAD_METHOD, "this can only be read");
+            } else if (name.equals("events")) {
+                admit(exchange);
+            } else if (TYPES.containsKey(name)) {
+                try (InputStream file = Objects.requireNonNull(Dashboard.class.getResourceAsStream(name), name)) {
+                    send(exchange, HttpURLConnection.HTTP_OK, TYPES.get(name), file.readAllBytes());
+                }
+            } else {
+                refuse(exchange, HttpURLConnection.HTTP_NOT_FOUND, "there is no such page; the dashboard is at /");
+            }
+        }
+    }
+
+    private void admit(HttpExchange exchange) throws IOException {
+        exchange.getResponseHeaders().set("Quorate-Acts", offersActs ? "yes" : "no");
+        if (!audience.includes(exchange)) {
+            refuse(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this node shows the cluster only after a login");
+        } else if (exchange.getRequestMethod().equals("HEAD")) {
+            send(exchange, HttpURLConnection.HTTP_OK, "text/event-stream", new byte[0]);
+        } else if (!seats.tryAcquire()) {
+            refuse(
+                    exchange,
+                    HttpURLConnection.HTTP_UNAVAILABLE,
+                    "this node has " + MOST_VIEWERS + " viewers, and takes no more");
+        } else {
+            try {
+                stream(exchange);
+            } catch (InterruptedException serverStops) {
+                Thread.currentThread().interrupt();
+            } finally {
+                seats.release();
+            }
+        }
+    }
+
+    /** A viewer who has gone ends it by the failure of a write. */
+    private void stream(HttpExchange exchange) throws IOException, InterruptedException {
+        exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+        OutputStream out = exchange.getResponseBody();
+        out.flush();
+        long start = System.nanoTime();
+        long seen = 0;
+        while (System.nanoTime() - start < STREAM.toNanos()) {
+            Feed.Edition edition = feed.after(seen);
+            seen = edition.number();
+            out.write("data: ".getBytes(UTF_8));
+            out.write(edition.json());
+            out.write("\n\n".getBytes(UTF_8));
+            out.flush();
+        }
+    }
+
+    /** Answers with a line of text. */
+    public static void refuse(HttpExchange exchange, int status, String why) throws IOException {
+        send(exchange, status, "text/plain; charset=utf-8", (why + '\n').getBytes(UTF_8));
+    }
+
+    private static void send(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
+        boolean isHead = exchange.getRequestMethod().equals("HEAD");
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(status, isHead ? -1 : body.length);
+        if (!isHead) {
+            exchange.getResponseBody().write(body);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package org.quorate.web.dashboard;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Stage;
+import org.quorate.web.dashboard.LinkMatrix.State;
+
+/** Which links are bad? */
+final class LinksQuestion {
+    private LinksQuestion() {}
+
+    static Verdict answer(ClusterFacts facts, List<LinkMatrix> links, Report report) {
+        if (facts.answers().size() == 1) {
+            return new Verdict(Level.NOTE, "None", "A single node needs no link.");
+        }
+        List<String> names = facts.answers().stream().map(each -> each.name()).toList();
+        List<String> bad = new ArrayList<>();
+        for (State state : List.of(State.DOWN, State.LOSSY, State.SLOW)) {
+            bad.addAll(troubles(links, state, names));
+        }
+        Finding cause = report.findings().stream()
+                .filter(each -> each.stage() == Stage.NETWORK)
+                .findFirst()
+                .orElse(null);
+        if (!bad.isEmpty()) {
+            String rest = bad.size() == 1 ? "" : "Also: " + Verdict.some(bad.subList(1, bad.size())) + '.';
+            return new Verdict(
+                    cutsOff(links, names.size()) ? Level.FAILURE : Level.WARNING,
+                    "L" + bad.getFirst().substring(1),
+                    cause == null ? rest : "The doctor: " + cause.headline() + '.');
+        }
+        if (cause != null) {
+            return new Verdict(Level.of(cause.severity()), cause.headline(), "No link is down.");
+        }
+        List<State> states = links.stream()
+                .flatMap(link -> IntStream.range(0, names.size())
+                        .boxed()
+                        .flatMap(one -> IntStream.range(0, one).mapToObj(other -> link.between(one, other))))
+                .toList();
+        if (!states.contains(State.UP)) {
+            return new Verdict(Level.UNKNOWN, "Unknown", "No engine tells of its links.");
+        }
+        if (states.contains(State.UNKNOWN)) {
+            return new Verdict(
+                    Level.UNKNOWN,
+                    "None that is known",
+                    "Of " + Collections.frequency(states, State.UNKNOWN) + " of " + states.size()
+                            + " connections neither end tells.");
+        }
+        long slowest = links.stream()
+                .flatMap(link -> link.rows().stream())
+                .flatMap(List::stream)
+                .mapToLong(LinkMatrix.Cell::latencyUs)
+                .max()
+                .orElse(0);
+        return new Verdict(
+                Level.OK,
+                "None",
+                Words.count(links.size(), "link") + " between all nodes; round trips up to " + Words.micros(slowest)
+                        + '.');
+    }
+
+    /** Links with the same trouble at the same place are named together. */
+    private static List<String> troubles(List<LinkMatrix> links, State state, List<String> names) {
+        Map<String, List<Integer>> byPlace = new LinkedHashMap<>();
+        for (LinkMatrix link : links) {
+            places(link, state, names)
+                    .forEach(place -> byPlace.computeIfAbsent(place, _ -> new ArrayList<>())
+                            .add(link.link()));
+        }
+        List<String> troubles = new ArrayList<>();
+        byPlace.forEach((place, numbers) -> troubles.add((numbers.size() == 1 ? "link " : "links ")
+                + Words.all(numbers)
+                + ' '
+                + place
+                + (numbers.size() == 1 ? " is " : " are ")
+                + state.name().toLowerCase(Locale.ROOT)));
+        return troubles;
+    }
+
+    /** A node that has the trouble with all others stands for all its pairs. */
+    private static List<String> places(LinkMatrix link, State state, List<String> names) {
+        List<Integer> lonely = IntStream.range(0, names.size())
+                .filter(one -> {
+                    List<State> known = IntStream.range(0, names.size())
+                            .mapToObj(other -> link.between(one, other))
+                            .filter(each -> each != State.SELF && each != State.UNKNOWN)
+                            .toList();
+                    return known.size() > 1 && known.stream().allMatch(state::equals);
+                })
+                .boxed()
+                .toList();
+        if (lonely.size() == names.size()) {
+            return List.of("of all nodes");
+        }
+        List<String> places = new ArrayList<>();
+        if (!lonely.isEmpty()) {
+            places.add("to " + Verdict.some(lonely.stream().map(names::get).toList()));
+        }
+        for (int one = 0; one < names.size(); one++) {
+            for (int other = one + 1; other < names.size(); other++) {
+                if (link.between(one, other) == state && !lonely.contains(one) && !lonely.contains(other)) {
+                    places.add("between " + names.get(one) + " and " + names.get(other));
+                }
+            }
+        }
+        return places;
+    }
+
+    /** Whether two nodes have no link left. */
+    private static boolean cutsOff(List<LinkMatrix> links, int nodes) {
+        return IntStream.range(0, nodes)
+                .anyMatch(one -> IntStream.range(0, one)
+                        .anyMatch(other -> links.stream().allMatch(link -> link.between(one, other) == State.DOWN)));
+    }
+}

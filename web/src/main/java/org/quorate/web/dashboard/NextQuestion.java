@@ -1,0 +1,114 @@
+package org.quorate.web.dashboard;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Ring;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Stage;
+
+/** What may fail next? */
+final class NextQuestion {
+    private NextQuestion() {}
+
+    static Verdict answer(ClusterFacts facts, List<LinkMatrix> links, Report report) {
+        Ring ring = facts.mainRing().orElse(null);
+        Ring.Votes votes = ring == null ? null : ring.votes();
+        if (ring == null || votes == null) {
+            return new Verdict(Level.UNKNOWN, "Unknown", "No engine tells of votes.");
+        }
+        long spare = votes.total() - votes.quorum();
+        if (!ring.quorate()) {
+            return new Verdict(
+                    Level.FAILURE,
+                    "Quorum is lost already",
+                    spare < 0
+                            ? "It comes back with " + Words.count(-spare, "more vote") + '.'
+                            : "The votes are there, but the ring waits until it has seen all nodes.");
+        }
+        if (facts.answers().size() == 1) {
+            return new Verdict(Level.NOTE, "This node", "No other one can take over.");
+        }
+        List<String> vital = ring.members().stream()
+                .filter(id -> votes.ofMembers().getOrDefault(id, 0L) > spare
+                        || ring.members().size() == 1)
+                .map(id -> facts.answer(id).map(each -> each.name()).orElse("node " + id))
+                .toList();
+        if (!vital.isEmpty()) {
+            return fragile(vital, ring, votes);
+        }
+        String margin = "Quorum outlasts the loss of any " + Words.count(bearable(votes, spare), "node") + '.';
+        List<String> hanging = onLastLink(facts, links);
+        if (!hanging.isEmpty()) {
+            return new Verdict(
+                    Level.WARNING,
+                    "The last link between " + hanging.getFirst(),
+                    (hanging.size() == 1 ? "" : hanging.size() + " pairs of nodes have one link left. ") + margin);
+        }
+        Finding threat = report.findings().stream()
+                .filter(each -> each.severity() == Severity.WARNING && each.stage() != Stage.TRANSITION)
+                .min(Comparator.comparing(each -> each.stage() != Stage.RISK))
+                .orElse(null);
+        if (threat != null) {
+            return new Verdict(Level.WARNING, threat.headline(), margin);
+        }
+        if (report.status() == Report.Status.WELL) {
+            return new Verdict(
+                    Level.OK, "Nothing in sight", margin + (links.size() == 1 ? " There is only one link." : ""));
+        }
+        return report.status() == Report.Status.UNKNOWN
+                ? new Verdict(Level.UNKNOWN, "Not all could be looked at", margin)
+                : new Verdict(Level.NOTE, "Nothing beyond the findings", margin);
+    }
+
+    private static Verdict fragile(List<String> vital, Ring ring, Ring.Votes votes) {
+        String who = vital.size() == ring.members().size() && vital.size() > 1
+                ? "One more node lost"
+                : "Losing " + (vital.size() > 1 ? "one of " : "") + Verdict.some(vital);
+        if (votes.flags().contains("auto_tie_breaker") && 2 * (votes.total() - 1) == votes.expected()) {
+            return new Verdict(
+                    Level.WARNING,
+                    who + " may mean no quorum",
+                    "Half of the votes are enough only with the tie-breaker's node.");
+        }
+        return new Verdict(
+                Level.WARNING,
+                who + " means no quorum",
+                "Then the cluster's files are read-only, and no guest can start.");
+    }
+
+    /** If those with the most votes go first. */
+    private static int bearable(Ring.Votes votes, long spare) {
+        List<Long> heaviestFirst = votes.ofMembers().values().stream()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        int lost = 0;
+        long left = spare;
+        while (lost < heaviestFirst.size() - 1 && heaviestFirst.get(lost) <= left) {
+            left -= heaviestFirst.get(lost++);
+        }
+        return lost;
+    }
+
+    /** The pairs that had several links, and have one. */
+    private static List<String> onLastLink(ClusterFacts facts, List<LinkMatrix> links) {
+        List<String> pairs = new ArrayList<>();
+        for (int one = 0; one < facts.answers().size(); one++) {
+            for (int other = one + 1; other < facts.answers().size(); other++) {
+                int down = 0;
+                for (LinkMatrix link : links) {
+                    down += link.between(one, other) == LinkMatrix.State.DOWN ? 1 : 0;
+                }
+                if (down > 0 && down == links.size() - 1) {
+                    pairs.add(facts.answers().get(one).name() + " and "
+                            + facts.answers().get(other).name());
+                }
+            }
+        }
+        return pairs;
+    }
+}

@@ -1,0 +1,61 @@
+package org.quorate.web.dashboard;
+
+import java.util.Collections;
+import java.util.List;
+import org.quorate.diagnosis.fact.Answer;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.Ring;
+
+/** Quorate? */
+final class QuorumQuestion {
+    private QuorumQuestion() {}
+
+    static Verdict answer(ClusterFacts facts) {
+        Ring ring = facts.mainRing().orElse(null);
+        List<String> untold = facts.answers().stream()
+                .filter(each -> !facts.isIn(each.id())
+                        && (each.facts() == null || each.facts().unknown().containsKey(NodeFacts.RING)))
+                .map(Answer::name)
+                .toList();
+        if (ring == null) {
+            if (facts.answers().isEmpty()) {
+                return new Verdict(Level.UNKNOWN, "Unknown", "No engine answers, and this node has no node list.");
+            }
+            return untold.isEmpty()
+                    ? new Verdict(Level.FAILURE, "No", "No node's engine runs.")
+                    : new Verdict(
+                            Level.UNKNOWN,
+                            "Unknown",
+                            "Nothing is known of the engine on " + Verdict.some(untold) + '.');
+        }
+        if (!ring.quorate()) {
+            return new Verdict(
+                    Level.FAILURE,
+                    untold.isEmpty() ? "No" : "No, not here",
+                    votes(ring) + (untold.isEmpty() ? "" : " Nothing is known of " + Verdict.some(untold) + '.'));
+        }
+        List<String> rivals = facts.nodes().stream()
+                .filter(node -> node.facts().ring() instanceof Ring other
+                        && other.quorate()
+                        && Collections.disjoint(other.members(), ring.members()))
+                .map(node -> node.name())
+                .toList();
+        if (!rivals.isEmpty()) {
+            return new Verdict(
+                    Level.FAILURE,
+                    "Split: two parts are",
+                    "Quorum is also claimed by " + Verdict.some(rivals) + ". Both parts may write.");
+        }
+        return facts.own().facts().isQuorate()
+                ? new Verdict(Level.OK, "Yes", votes(ring))
+                : new Verdict(Level.WARNING, "Yes, but not on " + facts.own().name(), "The others have " + votes(ring));
+    }
+
+    private static String votes(Ring ring) {
+        Ring.Votes votes = ring.votes();
+        return votes == null
+                ? "No votes are counted: corosync.conf names no quorum provider."
+                : votes.total() + " of " + votes.expected() + " votes; quorum needs " + votes.quorum() + '.';
+    }
+}

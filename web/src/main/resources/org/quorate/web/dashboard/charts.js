@@ -1,0 +1,53 @@
+// Small drawings. Each repeats what stands beside it in words, so screen readers skip them.
+import {SIGNS, html, svg} from './dom.js';
+import {ago} from './words.js';
+
+const percent = share => `${(100 * share).toFixed(2)}%`;
+
+const drawing = (kind, height, ...parts) => svg('svg', {class: kind, height, 'aria-hidden': true}, parts);
+
+export const meter = (share, level) => drawing('meter', 8,
+  svg('rect', {class: 'track', width: '100%', height: 8, rx: 4}),
+  svg('rect', {'data-level': level, width: percent(Math.min(1, share)), height: 8, rx: 4}));
+
+export function sparkline(values) {
+  const top = Math.max(1, ...values);
+  const points = values.map((value, index) => `${120 * index / (values.length - 1)},${20 - 18 * value / top}`);
+  return drawing('sparkline', 22, svg('polyline', {points: points.join(' ')}));
+}
+
+// Votes that are cast come first, so that the bar either passes the line of quorum or does not.
+export function voteBar({voters, quorum, expected}) {
+  const all = Math.max(1, expected, voters.reduce((sum, voter) => sum + voter.votes, 0));
+  const line = percent(quorum / all);
+  let before = 0;
+  const blocks = [...voters].sort((one, other) => other.cast - one.cast).map(voter => {
+    const x = percent(before / all);
+    before += voter.votes;
+    return svg('rect', {class: voter.cast ? 'cast' : 'missing', x, y: 22, width: percent(voter.votes / all), height: 22, rx: 5});
+  });
+  return drawing('vote-bar', 50, blocks,
+    svg('line', {x1: line, x2: line, y1: 4, y2: 50}),
+    svg('text', {x: line, dx: -6, y: 14, 'text-anchor': 'end'}, `quorum: ${quorum}`));
+}
+
+const SPANS = [5, 15, 60, 360, 1440, 10080].map(minutes => minutes * 60000);
+
+// A lane for each node, and one for what concerns most of them.
+export function lanes(story, nodes, nowMs) {
+  const span = SPANS.find(each => each > nowMs - story.at(-1).atMs) ?? SPANS.at(-1);
+  const shown = story.filter(moment => nowMs - moment.atMs < span).reverse();
+  const lane = (name, moments) => moments.length > 0 && [html('span', {}, name), drawing('lane', 20,
+    svg('line', {x1: 0, x2: '100%', y1: 10, y2: 10}),
+    moments.map(moment => {
+      const x = percent(Math.min(1, 1 - (nowMs - moment.atMs) / span));
+      return svg('g', {'data-level': moment.level}, svg('title', {}, moment.text),
+        svg('circle', {cx: x, cy: 10, r: moment.level === 'note' ? 4 : 8}),
+        moment.level !== 'note' && svg('text', {x, y: 14}, SIGNS[moment.level]));
+    }))];
+  const isOfMost = moment => moment.nodes.length === 0 || 2 * moment.nodes.length > nodes.length;
+  return html('div', {class: 'lanes', 'aria-hidden': true},
+    lane('cluster', shown.filter(isOfMost)),
+    nodes.map(node => lane(node.name, shown.filter(moment => !isOfMost(moment) && moment.nodes.includes(node.id)))),
+    html('div', {class: 'axis'}, html('span', {}, ago(0, span)), html('span', {}, 'now')));
+}

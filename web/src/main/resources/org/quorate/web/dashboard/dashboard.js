@@ -1,0 +1,133 @@
+// Keeps the page up to date from the stream of views, and says so when it is not.
+import {SIGNS, byId, show} from './dom.js';
+import {clock} from './words.js';
+import * as panels from './panels.js';
+import {logIn} from './login.js';
+import './acts.js';
+
+const QUESTIONS = ['quorate', 'members', 'links', 'changed', 'next'];
+const SECTIONS = ['findings', 'nodes', 'matrix', 'story', 'token', 'votes', 'files'];
+// Two surveys that take all their time, with their pauses.
+const SILENCE_MS = 13000;
+const RETRY_MS = 2000;
+
+let view;
+let receivedMs;
+let connection;
+
+function setState(state, word, outage = '') {
+  document.body.dataset.stream = state;
+  show(byId('stream'), word);
+  show(byId('outage-text'), outage);
+  byId('outage').hidden = !outage;
+  byId('outage-login').hidden = state !== 'locked';
+}
+
+function showAnswer(id, verdict) {
+  byId(id).dataset.level = verdict.level;
+  show(byId(id).lastElementChild, panels.answer(verdict, view?.nowMs));
+}
+
+const showLog = () => show(byId('log'), panels.log(view, byId('log-filter').value));
+
+function showView(next) {
+  view = next;
+  receivedMs = Date.now();
+  setState('live', 'Live');
+  document.title = `${SIGNS[view.status]} ${view.cluster || view.node} · Quorate`;
+  show(byId('cluster'), view.cluster || 'No cluster');
+  show(byId('seen-from'), `as ${view.node} sees it`);
+  QUESTIONS.forEach(id => showAnswer(id, view.answers[id]));
+  SECTIONS.forEach(id => show(byId(id), panels[id](view)));
+  showLog();
+  byId('details').hidden = false;
+}
+
+// What was true a minute ago is not passed off as the present.
+function showUnknown(state, word, why = '') {
+  const since = view && why ? ` What stands below is from ${clock(receivedMs, Date.now())}.` : '';
+  setState(state, word, why + since);
+  document.title = `${SIGNS.unknown} ${view?.cluster ?? ''} · Quorate`;
+  QUESTIONS.forEach(id => showAnswer(id, {level: 'unknown', headline: 'Unknown', detail: view ? `Last seen: ${view.answers[id].headline}` : ''}));
+}
+
+// By fetch, for an EventSource tells no status. Returns when the node ends the stream in order, as it does every few minutes.
+async function read(response, heard) {
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = '';
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    const events = (rest + chunk.value).split('\n\n');
+    rest = events.pop();
+    if (events.length > 0) {
+      heard(JSON.parse(events.at(-1).slice('data: '.length)));
+    }
+  }
+}
+
+async function follow() {
+  connection?.abort();
+  const own = connection = new AbortController();
+  let watchdog;
+  const watch = () => {
+    clearTimeout(watchdog);
+    watchdog = setTimeout(() => own.abort(), SILENCE_MS);
+  };
+  let pauseMs = RETRY_MS;
+  try {
+    watch();
+    const response = await fetch('events', {signal: own.signal});
+    byId('acts-section').hidden = response.headers.get('Quorate-Acts') !== 'yes';
+    if (response.status === 401) {
+      view = undefined;
+      byId('details').hidden = true;
+      showUnknown('locked', 'Locked', 'This node shows the cluster only after a login.');
+    } else if (!response.ok) {
+      showUnknown('lost', 'Refused', `Not live: ${(await response.text()).trim()}.`);
+    } else {
+      await read(response, message => {
+        watch();
+        pauseMs = 0;
+        message.failure ? showUnknown('lost', 'Failed', `Not live: ${message.failure}.`) : showView(message);
+      });
+    }
+  } catch {
+    pauseMs = RETRY_MS;
+    if (connection === own) {
+      showUnknown('lost', 'Not live', 'This node has stopped answering. Trying again; another node’s page may work.');
+    }
+  }
+  clearTimeout(watchdog);
+  setTimeout(() => connection === own && follow(), pauseMs);
+}
+
+// A tab that nobody sees asks for no surveys.
+function followWhileSeen() {
+  if (document.hidden) {
+    connection?.abort();
+    connection = undefined;
+    showUnknown('connecting', 'Connecting');
+  } else {
+    follow();
+  }
+}
+
+function setTheme(theme) {
+  document.documentElement.dataset.theme = theme;
+}
+
+byId('theme').addEventListener('click', () => {
+  const theme = document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark';
+  setTheme(theme);
+  localStorage.setItem('theme', theme);
+});
+byId('log-filter').addEventListener('input', showLog);
+byId('outage-login').addEventListener('click', logIn);
+document.addEventListener('login-changed', follow);
+document.addEventListener('visibilitychange', followWhileSeen);
+
+const darkness = matchMedia('(prefers-color-scheme: dark)');
+const chooseTheme = () => setTheme(localStorage.getItem('theme') ?? (darkness.matches ? 'dark' : 'light'));
+darkness.addEventListener('change', chooseTheme);
+showUnknown('connecting', 'Connecting');
+followWhileSeen();
+chooseTheme();

@@ -1,0 +1,103 @@
+// Makes elements. What comes from nodes is only ever text or the value of an attribute; the page's policy forbids parsing markup.
+
+export const byId = id => document.getElementById(id);
+
+function filled(element, attributes, children) {
+  for (const [name, value] of Object.entries(attributes)) {
+    element.setAttribute(name, value);
+  }
+  element.append(...present(children));
+  return element;
+}
+
+// So that `condition && element` can stand among children.
+const present = children => children.flat(Infinity).filter(child => child || child === 0);
+
+export const html = (tag, attributes, ...children) => filled(document.createElement(tag), attributes, children);
+
+export const svg = (tag, attributes, ...children) =>
+  filled(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+
+// Changes only what differs, so that focus, selection, scrolling and opened details outlast an update.
+export function show(target, ...children) {
+  patchChildren(target, html('div', {}, children));
+}
+
+function patchChildren(old, fresh) {
+  const wanted = [...fresh.childNodes];
+  const keys = new Set(wanted.map(key));
+  for (const child of [...old.childNodes]) {
+    if (key(child) && !keys.has(key(child))) {
+      child.remove();
+    }
+  }
+  wanted.forEach((child, index) => {
+    const there = old.childNodes[index];
+    if (there?.nodeName === child.nodeName && key(there) === key(child)) {
+      patch(there, child);
+    } else {
+      old.insertBefore(child, there ?? null);
+    }
+  });
+  while (old.childNodes.length > wanted.length) {
+    old.lastChild.remove();
+  }
+}
+
+const key = node => node.dataset?.key;
+
+function patch(old, fresh) {
+  if (old.nodeType === Node.TEXT_NODE) {
+    if (old.data !== fresh.data) {
+      old.data = fresh.data;
+    }
+    return;
+  }
+  for (const name of old.getAttributeNames()) {
+    if (name !== 'open' && !fresh.hasAttribute(name)) {
+      old.removeAttribute(name);
+    }
+  }
+  for (const {name, value} of fresh.attributes) {
+    if (old.getAttribute(name) !== value) {
+      old.setAttribute(name, value);
+    }
+  }
+  patchChildren(old, fresh);
+}
+
+// Each level has a shape and a word beside its colour.
+export const SIGNS = {ok: '✓', note: 'i', unknown: '?', warning: '!', failure: '✕'};
+
+export const mark = level => html('span', {class: 'mark', 'data-level': level, role: 'img', 'aria-label': level}, SIGNS[level]);
+
+export const hint = (...text) => html('p', {class: 'hint'}, text);
+
+// A box that scrolls by itself, also by the keyboard, so that the page never does sideways.
+export const scroller = (label, content, kind = '') =>
+  html('div', {class: `scroller ${kind}`, tabindex: 0, role: 'group', 'aria-label': label}, content);
+
+export const table = (label, heads, rows) => scroller(label, html('table', {},
+  html('thead', {}, html('tr', {}, heads.map(head => html('th', {scope: 'col'}, head)))),
+  html('tbody', {}, rows.map(([name, ...cells]) =>
+    html('tr', {}, html('th', {scope: 'row'}, name), cells.map(cell => html('td', {}, cell)))))));
+
+export const command = text => text && html('div', {class: 'command'},
+  html('code', {}, text), html('button', {type: 'button', 'data-copy': ''}, 'Copy'));
+
+// Browsers have the clipboard only for HTTPS and localhost; elsewhere the command is selected.
+document.addEventListener('click', async ({target}) => {
+  if (target.matches('[data-copy]')) {
+    const code = target.previousElementSibling;
+    getSelection().selectAllChildren(code);
+    try {
+      await navigator.clipboard.writeText(code.textContent);
+      target.textContent = 'Copied';
+    } catch {
+      target.textContent = document.execCommand('copy') ? 'Copied' : 'Selected';
+    }
+  }
+  if (target.matches('[data-close]')) {
+    target.closest('dialog').close();
+  }
+});

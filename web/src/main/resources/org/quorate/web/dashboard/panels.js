@@ -1,0 +1,124 @@
+// The sections of the page. Each makes its content from a view (View.java).
+import {command, hint, html, mark, scroller, table} from './dom.js';
+import {ago, bytes, clock, duration, known, millis} from './words.js';
+import {lanes, meter, sparkline, voteBar} from './charts.js';
+
+export function answer({level, headline, detail, atMs}, nowMs) {
+  const more = atMs ? `${clock(atMs, nowMs)}, ${ago(atMs, nowMs)}` : detail;
+  return [mark(level), html('strong', {title: headline, class: headline.length > 24 ? 'long' : ''}, headline), html('p', {title: more}, more)];
+}
+
+export const findings = view => [
+  view.status === 'ok' && html('p', {class: 'well'}, mark('ok'), 'The doctor finds nothing wrong.'),
+  view.findings.map(finding),
+  view.unknown.length > 0 && html('article', {class: 'finding', 'data-level': 'unknown', 'data-key': 'unknown'},
+    mark('unknown'), html('h3', {}, 'Not known'), html('ul', {}, view.unknown.map(text => html('li', {}, text)))),
+];
+
+function finding({code, level, headline, evidence, advice, command: remedy, explanation}) {
+  const body = html('div', {class: 'case'},
+    evidence.length > 0 && html('ul', {}, evidence.map(text => html('li', {}, text))),
+    html('div', {class: 'remedy'}, advice && html('p', {}, advice), command(remedy)));
+  const isNote = level === 'note';
+  return html('article', {class: 'finding', 'data-code': code, 'data-level': level, 'data-key': code},
+    mark(level), html('h3', {}, headline),
+    !isNote && body,
+    html('details', {}, html('summary', {}, `What ${code} means`), isNote && body,
+      explanation.split(/\n\s*\n/).map(paragraph => html('p', {class: 'explanation'}, paragraph))));
+}
+
+const RANKS = ['failure', 'warning', 'unknown', 'ok'];
+
+export const nodes = view => view.nodes.length === 0 ? hint('No node list is known.') : html('div', {class: 'nodes'},
+  [...view.nodes].sort((one, other) => RANKS.indexOf(one.level) - RANKS.indexOf(other.level)).map(node =>
+    html('article', {class: node.problem ? 'node ailing' : 'node', 'data-level': node.level, 'data-node': node.id, 'data-key': node.id},
+      html('div', {},
+        html('h3', {}, mark(node.level), html('span', {}, node.name), html('small', {}, `node ${node.id} · ${node.address}`)),
+        html('ol', {}, node.parts.map(part =>
+          html('li', {'data-level': part.level}, html('span', {}, part.name), html('b', {}, part.state))))),
+      node.problem && html('div', {},
+        html('p', {}, html('b', {}, `${node.name}: ${node.problem}.`), ' ', node.step), command(node.command)))));
+
+const LINK_LEVELS = {UP: 'ok', SLOW: 'warning', LOSSY: 'warning', DOWN: 'failure', UNKNOWN: 'unknown'};
+
+export const matrix = view => view.links.length === 0 ? hint('No links are known.') : [
+  html('div', {class: 'matrices'}, view.links.map(link => linkTable(link, view.nodes))),
+  hint('Round trip in ms and loss, as the node of the row sees the node of the column. ? is not known.'),
+];
+
+function linkTable({link, rows}, members) {
+  const isCrowded = members.length > 6;
+  return scroller(`Link ${link}`, html('table', {class: isCrowded ? 'matrix crowded' : 'matrix'},
+    html('thead', {}, html('tr', {}, html('th', {class: 'corner'}, `Link ${link}`),
+      members.map(node => html('th', {scope: 'col', title: node.name}, isCrowded ? node.id : node.name)))),
+    html('tbody', {}, rows.map((cells, row) => html('tr', {},
+      html('th', {scope: 'row', title: members[row].name}, isCrowded && html('small', {}, members[row].id, ' '), members[row].name),
+      cells.map((cell, column) => linkCell(cell, `${members[row].name} to ${members[column].name}`, isCrowded)))))));
+}
+
+function linkCell({state, latencyUs, lossPercent, mtu, downCount}, pair, isCrowded) {
+  if (state === 'SELF') {
+    return html('td', {class: 'self'});
+  }
+  const level = {'data-level': LINK_LEVELS[state]};
+  if (state === 'UNKNOWN' || state === 'DOWN') {
+    return html('td', {...level, title: `${pair}: ${state.toLowerCase()}`}, state === 'DOWN' ? 'down' : '?');
+  }
+  const loss = lossPercent < 0 ? 'loss ?' : `${lossPercent}% lost`;
+  const title = `${pair}: ${millis(latencyUs)} ms, ${loss}, data MTU ${mtu}, down ${downCount} times since the start`;
+  const remark = state === 'SLOW' ? 'slow' : isCrowded ? lossPercent > 0 && `${lossPercent}%` : loss;
+  return html('td', {...level, title}, millis(latencyUs), !isCrowded && ' ms', remark && html('small', {}, remark));
+}
+
+export const story = view => view.story.length === 0 ? hint('No node has a record of events.') : [
+  lanes(view.story, view.nodes, view.nowMs),
+  scroller('Events, the newest first', html('ol', {class: 'story'}, view.story.map(moment =>
+    html('li', {'data-key': moment.atMs + moment.text}, mark(moment.level),
+      html('time', {}, clock(moment.atMs, view.nowMs), html('small', {}, ago(moment.atMs, view.nowMs))),
+      html('span', {}, moment.text)))), 'tall'),
+];
+
+export const token = view => [
+  table('Token times', ['Node', 'Rotation', 'Rotation, last day', 'Longest wait, last day', 'Timeout', 'Tokens lost', 'Messages resent'],
+    view.token.map(times => [
+      times.node,
+      known(times.rotationMs, duration),
+      times.means.length > 1 ? [sparkline(times.means), ` up to ${duration(Math.max(...times.means))}`] : 'no record',
+      known(times.longestWaitMs, wait => [
+        meter(wait / Math.max(1, times.timeoutMs), wait >= times.timeoutMs ? 'failure' : 'warning'), ' ', wait ? `${wait} ms` : 'none noted']),
+      known(times.timeoutMs, ms => `${ms} ms`),
+      known(times.lost),
+      known(times.resent),
+    ])),
+  hint('An idle ring holds the token back, so a long rotation alone is no fault. A wait that reaches the timeout forms the ring anew.'),
+];
+
+export const votes = ({votes: ballot}) => !ballot ? hint('Unknown: no engine tells of votes.') : [
+  voteBar(ballot),
+  hint(`${ballot.total} of ${ballot.expected} expected votes are present.`, ballot.options.length > 0 && ` Options: ${ballot.options.join(', ')}.`),
+  table('Votes', ['Voter', 'Votes', 'State'],
+    ballot.voters.map(voter => [voter.name, voter.votes, [mark(voter.cast ? 'ok' : 'failure'), ' ', voter.state]])),
+];
+
+export const files = view => view.files.length === 0 ? hint('No node tells of a cluster file system.') : [
+  table('Copies of the file system', ['Node', 'Mount', 'Groups', 'Version', 'Data base', 'Journal'], view.files.map(copy => [
+    copy.node,
+    [mark(copy.mount.level), ' ', copy.mount.state],
+    known(copy.groups, count => `${count} of 2`),
+    known(copy.confVersion),
+    known(copy.databaseBytes, bytes),
+    known(copy.journalBytes, bytes),
+  ])),
+  hint('A copy is kept equal while it is in both groups. The version is that of its corosync.conf.'),
+];
+
+const LOG_LEVELS = {warning: 'warning', error: 'failure', err: 'failure', crit: 'failure', alert: 'failure', emerg: 'failure'};
+
+export function log(view, filter) {
+  const words = filter.toLowerCase().split(/\s+/);
+  const lines = view.log.filter(line => words.every(word => `${line.node} ${line.level} ${line.text}`.toLowerCase().includes(word)));
+  return lines.length === 0 ? hint(view.log.length === 0 ? 'No node tells of its log.' : 'No line has that.') :
+    scroller('Log lines, the newest first', html('ol', {class: 'log'}, lines.map(line =>
+      html('li', {'data-level': LOG_LEVELS[line.level] ?? 'note', 'data-key': line.atMs + line.node + line.text},
+        html('time', {}, clock(line.atMs, view.nowMs)), html('b', {}, line.node), html('i', {}, line.level), html('span', {}, line.text)))), 'tall');
+}

@@ -1,0 +1,142 @@
+package org.quorate.web.dashboard;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.Answer;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Conf;
+import org.quorate.diagnosis.fact.Echo;
+import org.quorate.diagnosis.fact.Link;
+import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.Ring;
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.diagnosis.fact.Tree;
+
+/** A healthy cluster of nodes n1, n2 … with two links, to be damaged. n1 asks. */
+final class Scene {
+    final Set<Long> silent = new HashSet<>();
+    final Set<Long> withoutEngine = new HashSet<>();
+    /** A ring of their own. */
+    final Set<Long> cutOff = new HashSet<>();
+
+    final Map<Long, Tree.State> mounts = new HashMap<>();
+    final Map<Long, Long> votes = new HashMap<>();
+    /** By the smaller node, the larger and the link, how many of 50 echoes come back; -1 if the link is down. */
+    final Map<List<Long>, Integer> echoes = new HashMap<>();
+
+    final List<String> flags = new ArrayList<>();
+    long quorum;
+    long deviceVotes;
+
+    private final int size;
+
+    Scene(int size) {
+        this.size = size;
+        this.quorum = size / 2 + 1;
+    }
+
+    ClusterFacts facts() {
+        return new ClusterFacts(
+                new Node(1, "n1", node(1)),
+                ids().map(id -> new Answer(id, "n" + id, silent.contains(id) ? null : node(id), "", "timed out", 0))
+                        .toList(),
+                null);
+    }
+
+    private Stream<Long> ids() {
+        return LongStream.rangeClosed(1, size).boxed();
+    }
+
+    private NodeFacts node(long id) {
+        Map<String, String> keys = new HashMap<>();
+        ids().forEach(each -> Map.of(
+                        "nodeid",
+                        "" + each,
+                        "name",
+                        "n" + each,
+                        "quorum_votes",
+                        "" + votesOf(each),
+                        "ring0_addr",
+                        "10.0.0." + each,
+                        "ring1_addr",
+                        "10.0.1." + each)
+                .forEach((key, value) -> keys.put("nodelist.node." + (each - 1) + '.' + key, value)));
+        Settings settings = new Settings(keys);
+        List<Long> members = ids().filter(
+                        each -> !withoutEngine.contains(each) && cutOff.contains(each) == cutOff.contains(id))
+                .toList();
+        List<Link> links = new ArrayList<>();
+        List<Echo> heard = new ArrayList<>();
+        ids().filter(other -> other != id)
+                .forEach(other -> List.of(0, 1).forEach(link -> {
+                    int answered =
+                            echoes.getOrDefault(List.of(Math.min(id, other), Math.max(id, other), (long) link), 50);
+                    links.add(new Link(
+                            other,
+                            link,
+                            "",
+                            "",
+                            members.contains(other) && answered >= 0,
+                            1397,
+                            900,
+                            0,
+                            9,
+                            9,
+                            9,
+                            null));
+                    heard.add(new Echo(other, link, 50, Math.max(0, answered), 300, 20, 1500, 1500));
+                }));
+        long total = members.stream().mapToLong(this::votesOf).sum()
+                + (flags.contains("device_cast_vote") ? deviceVotes : 0);
+        Ring.Votes counted = new Ring.Votes(
+                ids().mapToLong(this::votesOf).sum() + deviceVotes,
+                total,
+                quorum,
+                flags,
+                deviceVotes,
+                members.stream().collect(Collectors.toMap(each -> each, this::votesOf)));
+        Ring ring = new Ring(
+                settings, "1.4", total >= quorum, members, counted, links, Map.of(), List.of(), List.of(), Map.of());
+        return new NodeFacts(
+                id,
+                "n" + id,
+                "1.0",
+                System.currentTimeMillis(),
+                new Conf("corosync.conf", 0, settings, "", Map.of(), ""),
+                withoutEngine.contains(id) ? null : ring,
+                List.of(),
+                List.of(),
+                List.of(),
+                heard,
+                List.of(),
+                List.of(),
+                null,
+                new Tree(
+                        "/etc/pve",
+                        mounts.getOrDefault(id, Tree.State.WRITABLE),
+                        settings,
+                        Map.of(),
+                        Map.of(),
+                        "",
+                        false,
+                        false,
+                        -1,
+                        -1),
+                null,
+                List.of(),
+                List.of(),
+                Map.of());
+    }
+
+    private long votesOf(long id) {
+        return votes.getOrDefault(id, 1L);
+    }
+}
