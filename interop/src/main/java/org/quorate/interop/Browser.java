@@ -1,0 +1,252 @@
+package org.quorate.interop;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Headless Chromium, driven by WebDriver. It accepts any certificate, and resolves no name. The driver is spoken to by curl behind the same
+ * prefix as it was started with, so both may be in a network namespace.
+ */
+final class Browser implements AutoCloseable {
+    /** The first screen, in CSS pixels. */
+    enum Screen {
+        WIDE(1366, 700),
+        /** Of a small one, less the browser's own bars. */
+        PHONE(375, 600);
+
+        final int width;
+        final int height;
+
+        Screen(int width, int height) {
+            this.width = width;
+            this.height = height;
+        }
+    }
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PATIENCE_SECONDS = 120;
+    private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)\\.");
+    private static final List<String> ARGUMENTS = List.of(
+            "--headless",
+            // root has none
+            "--no-sandbox",
+            "--disable-gpu",
+            "--hide-scrollbars",
+            "--disable-dev-shm-usage",
+            "--no-proxy-server",
+            "--disable-component-update",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE 10.77.*");
+
+    private final List<String> prefix;
+    private final Path directory = Files.createTempDirectory("browser");
+    private final Process driver;
+    private String session = "";
+
+    /** Why none can be started; empty if one can. */
+    static Optional<String> missing() {
+        return Stream.of("chromium", "chromedriver", "curl")
+                .filter(name ->
+                        !Command.of("sh", "-c", "command -v " + name).run().succeeded())
+                .findFirst()
+                .map(name -> "it needs " + name);
+    }
+
+    /** @param prefix such as {@code ip netns exec NAME}; may be empty */
+    Browser(List<String> prefix) throws IOException {
+        this.prefix = prefix;
+        ProcessBuilder builder = new ProcessBuilder(prefixed("chromedriver", "--port=0"))
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("driver.log").toFile());
+        builder.environment().putAll(Map.of("HOME", directory.toString(), "TMPDIR", directory.toString()));
+        driver = builder.start();
+        try {
+            begin();
+        } catch (RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void begin() {
+        Supplier<String> log = () ->
+                Command.of("cat", directory.resolve("driver.log").toString()).output();
+        Deadline.seconds(PATIENCE_SECONDS)
+                .await(
+                        "chromedriver to listen",
+                        () -> STARTED.matcher(log.get()).find(),
+                        log);
+        session = "http://127.0.0.1:"
+                + STARTED.matcher(log.get()).results().findFirst().orElseThrow().group(1) + "/session";
+        Map<String, Object> wishes = Map.of(
+                "acceptInsecureCerts", true,
+                "goog:loggingPrefs", Map.of("browser", "WARNING", "performance", "ALL"),
+                "goog:chromeOptions", Map.of("args", ARGUMENTS));
+        session += '/'
+                + post("", Map.of("capabilities", Map.of("alwaysMatch", wishes)))
+                        .path("sessionId")
+                        .asText();
+        resize(Screen.WIDE);
+    }
+
+    void open(String url) {
+        post("/url", Map.of("url", url));
+    }
+
+    void resize(Screen screen) {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of(
+                        "width",
+                        screen.width,
+                        "height",
+                        screen.height,
+                        "deviceScaleFactor",
+                        1,
+                        "mobile",
+                        screen == Screen.PHONE));
+    }
+
+    /** As the viewer's system would say it. */
+    void preferDark(boolean dark) {
+        devTools(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+    }
+
+    /** The value of a JavaScript expression in the page. */
+    JsonNode evaluate(String expression) {
+        return post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()));
+    }
+
+    /** Of the first element that fits, as it is shown; empty if there is none. */
+    String text(String selector) {
+        return evaluate("document.querySelector(" + JSON.valueToTree(selector) + ")?.innerText ?? ''")
+                .asText();
+    }
+
+    /** Until an element fits, and has this in its text. */
+    void await(String selector, String text) {
+        String condition = "[...document.querySelectorAll(" + JSON.valueToTree(selector)
+                + ")].some(each => each.checkVisibility() && each.innerText.includes(" + JSON.valueToTree(text) + "))";
+        Deadline.seconds(PATIENCE_SECONDS)
+                .await(
+                        selector + " with '" + text + "'",
+                        () -> evaluate(condition).asBoolean(),
+                        () -> text("body"));
+    }
+
+    void click(String selector) {
+        post(element(selector) + "/click", Map.of());
+    }
+
+    /** Gives the element the focus first. WebDriver's codes stand for special keys, such as U+E007 for Enter. */
+    void type(String selector, String keys) {
+        post(element(selector) + "/value", Map.of("text", keys));
+    }
+
+    private String element(String selector) {
+        return "/element/"
+                + post("/element", Map.of("using", "css selector", "value", selector))
+                        .elements()
+                        .next()
+                        .asText();
+    }
+
+    /** Of the whole page, as PNG. */
+    void screenshot(Path file) throws IOException {
+        JsonNode size = devTools("Page.getLayoutMetrics", Map.of()).path("cssContentSize");
+        Map<String, Object> clip =
+                Map.of("x", 0, "y", 0, "width", size.path("width"), "height", size.path("height"), "scale", 1);
+        JsonNode image = devTools(
+                "Page.captureScreenshot",
+                Map.of("clip", clip, "captureBeyondViewport", true, "optimizeForSpeed", true));
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Files.write(file, Base64.getDecoder().decode(image.path("data").asText()));
+    }
+
+    /** The URLs that pages have asked a network for since the last call, also in vain. */
+    List<String> requests() {
+        return log("performance").stream()
+                .map(entry -> parse(entry).path("message"))
+                .filter(event -> event.path("method").asText().equals("Network.requestWillBeSent"))
+                .map(event -> event.at("/params/request/url").asText())
+                .filter(url -> !url.matches("(?s)(data|about|chrome[a-z-]*):.*"))
+                .toList();
+    }
+
+    /** Warnings and errors of the console since the last call; what a page's policy has blocked is among them. */
+    List<String> complaints() {
+        return log("browser");
+    }
+
+    private List<String> log(String type) {
+        return post("/se/log", Map.of("type", type)).findValuesAsText("message");
+    }
+
+    private JsonNode devTools(String command, Map<String, ?> parameters) {
+        return post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+    }
+
+    private JsonNode post(String path, Map<String, ?> body) {
+        // Java would spoil what is not ASCII in an argument
+        String json = Pattern.compile("[^\\x00-\\x7e]")
+                .matcher(JSON.valueToTree(body).toString())
+                .replaceAll(found ->
+                        found.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
+        Command.Outcome outcome = new Command(prefixed(
+                        "curl",
+                        "-sS",
+                        "--noproxy",
+                        "*",
+                        "-H",
+                        "Content-Type: application/json",
+                        "--data-raw",
+                        json,
+                        session + path))
+                .run(PATIENCE_SECONDS);
+        JsonNode value = parse(outcome.stdout()).path("value");
+        if (!outcome.succeeded() || value.has("error")) {
+            throw new IllegalStateException("the browser has failed at " + path + ' ' + json + ": "
+                    + value.path("message").asText() + outcome.stderr());
+        }
+        return value;
+    }
+
+    private static JsonNode parse(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("chromedriver has answered with " + text, e);
+        }
+    }
+
+    private List<String> prefixed(String... words) {
+        return Stream.concat(prefix.stream(), Stream.of(words)).toList();
+    }
+
+    @Override
+    public void close() {
+        List<ProcessHandle> processes = Stream.concat(driver.descendants(), Stream.of(driver.toHandle()))
+                .toList();
+        processes.forEach(ProcessHandle::destroyForcibly);
+        // one that is not dead yet may still write
+        Deadline.seconds(PATIENCE_SECONDS)
+                .await(
+                        "the browser's files to go",
+                        () -> Command.of("rm", "-rf", directory.toString())
+                                .run()
+                                .succeeded());
+    }
+}

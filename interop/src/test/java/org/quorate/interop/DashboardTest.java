@@ -1,0 +1,164 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.web.PlainServer;
+
+/** The page in a real browser, with imagined clusters. Pictures of it are left in target/dashboard. */
+class DashboardTest {
+    private static final String HOSTILE =
+            "<img src=//192.0.2.1/x onerror=\"window.hacked=1\"></script>'&amp;" + "W".repeat(60);
+    private static final String ENTER = "\uE007";
+
+    private static Browser browser;
+
+    private final AtomicReference<ImaginedCluster> cluster = new AtomicReference<>();
+    private final List<PlainServer> servers = new ArrayList<>();
+
+    @BeforeAll
+    static void start() throws IOException {
+        Browser.missing().ifPresent(Assumptions::abort);
+        browser = new Browser(List.of());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    /** First, so that the page does not ask a server that is gone. */
+    @AfterEach
+    void leave() {
+        browser.open("about:blank");
+        servers.forEach(PlainServer::close);
+    }
+
+    private int serve() throws IOException {
+        servers.add(new PlainServer(
+                new InetSocketAddress("127.0.0.1", 0),
+                _ -> facts(),
+                () -> facts().own().facts()));
+        return servers.getLast().address().getPort();
+    }
+
+    private ClusterFacts facts() {
+        return Objects.requireNonNull(cluster.get()).facts();
+    }
+
+    private String show(ImaginedCluster imagined) throws IOException {
+        cluster.set(imagined);
+        String url = "http://127.0.0.1:" + serve() + '/';
+        browser.resize(Browser.Screen.WIDE);
+        browser.open(url);
+        browser.await("#quorate", "Yes");
+        return url;
+    }
+
+    private static void assertFitsEachScreen(String name) throws IOException {
+        for (Browser.Screen screen : Browser.Screen.values()) {
+            browser.resize(screen);
+            browser.screenshot(
+                    Path.of("target/dashboard", name + '-' + screen.name().toLowerCase(Locale.ROOT) + ".png"));
+            assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt())
+                    .as("width, %s", screen)
+                    .isLessThanOrEqualTo(screen.width);
+            assertThat(browser.evaluate("document.querySelector('#next').getBoundingClientRect().bottom + scrollY")
+                            .asInt())
+                    .as("end of the five answers, %s", screen)
+                    .isBetween(100, screen.height);
+        }
+    }
+
+    @Test
+    void theFiveAnswersFollowTheCluster() throws IOException {
+        show(new ImaginedCluster(3, false, "pve"));
+        browser.await("#quorate[data-level=ok]", "3 of 3 votes");
+        browser.await("#members[data-level=ok]", "All 3 nodes");
+        browser.await("#links[data-level=ok]", "None");
+        browser.await("#changed", "read corosync.conf again");
+        browser.await("#next", "the loss of any 1 node");
+        assertFitsEachScreen("healthy");
+
+        cluster.set(new ImaginedCluster(3, true, "pve"));
+        browser.await("#members[data-level=failure]", "pve3 is out: the engine does not run");
+        browser.await("#quorate", "2 of 3 votes");
+        browser.await("#links[data-level=failure]", "Links 0 and 1 to pve3 are down");
+        browser.await("#changed", "went on without pve3");
+        browser.await("#next[data-level=warning]", "One more node lost means no quorum");
+        browser.await("[data-node='2']", "/etc/pve does not answer");
+        browser.await("#matrix [data-level=warning]", "24% lost");
+        browser.await("[data-code] .command", "corosync");
+        assertFitsEachScreen("broken");
+    }
+
+    @Test
+    void whatTheKeyboardHasOpenedOutlastsAnUpdate() throws IOException {
+        browser.preferDark(true);
+        show(new ImaginedCluster(16, true, "pve"));
+        assertFitsEachScreen("sixteen");
+        browser.preferDark(false);
+
+        browser.type("[data-code] summary", ENTER);
+        cluster.set(new ImaginedCluster(16, true, "renamed"));
+        browser.await("#cluster", "renamed");
+        assertThat(browser.evaluate("document.activeElement.matches('details[open] > summary')")
+                        .asBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void foreignTextStaysTextAndNoRequestLeaves() throws IOException {
+        List<String> _ = browser.requests();
+        List<String> _ = browser.complaints();
+        String url = show(new ImaginedCluster(3, true, HOSTILE));
+        for (String id : List.of(
+                "cluster",
+                "members",
+                "links",
+                "changed",
+                "findings",
+                "nodes",
+                "matrix",
+                "story",
+                "token",
+                "votes",
+                "files",
+                "log")) {
+            assertThat(browser.text('#' + id)).as(id).contains(HOSTILE);
+        }
+        assertFitsEachScreen("hostile");
+        assertThat(browser.evaluate("document.querySelectorAll('main img, main script').length + (window.hacked ?? 0)")
+                        .asInt())
+                .isZero();
+        assertThat(browser.requests()).contains(url + "events").allMatch(request -> request.startsWith(url));
+        // other tests change this machine's interfaces, upon which a browser drops its connections
+        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("ERR_NETWORK_CHANGED"));
+    }
+
+    @Test
+    void withoutItsNodeThePageKnowsNothing() throws IOException {
+        show(new ImaginedCluster(3, false, "pve"));
+        servers.removeLast().close();
+        browser.await("#outage", "What stands below is from");
+        assertThat(browser.evaluate("document.querySelectorAll('.answers > [data-level=unknown]').length")
+                        .asInt())
+                .isEqualTo(5);
+        browser.screenshot(Path.of("target/dashboard/lost-wide.png"));
+    }
+}
