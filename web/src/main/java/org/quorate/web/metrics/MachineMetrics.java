@@ -27,18 +27,22 @@ final class MachineMetrics {
                 node.nodeId() == 0 ? "" : node.nodeId(),
                 node.version());
         new TreeSet<>(node.unknown().keySet()).forEach(part -> samples.add(Metric.QUORATE_UNKNOWN, 1, part));
-        if (node.ring() instanceof Ring ring) {
+        Ring ring = node.ring();
+        if (ring != null) {
             addVersion(ring.settings(), "engine", samples);
         }
-        if (node.conf() instanceof Conf conf) {
+        Conf conf = node.conf();
+        if (conf != null) {
             addVersion(conf.settings(), "disk", samples);
             samples.add(Metric.QUORATE_CONFIG_VALID, conf.refusal().isEmpty());
         }
-        if (node.tree() instanceof Tree tree) {
+        Tree tree = node.tree();
+        if (tree != null) {
             addVersion(tree.settings(), "tree", samples);
             addTree(tree, samples);
         }
-        if (node.device() instanceof QuorumDevice device && device.certificateEndsMs() > 0) {
+        QuorumDevice device = node.device();
+        if (device != null && device.certificateEndsMs() > 0) {
             samples.addMillis(Metric.QUORATE_DEVICE_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, device.certificateEndsMs());
         }
         node.disks().forEach(disk -> addDisk(disk, samples));

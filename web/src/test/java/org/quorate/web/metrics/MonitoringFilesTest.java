@@ -84,6 +84,9 @@ class MonitoringFilesTest {
 
     @Test
     void eachTroubleFiresItsAlertAndNoOther() throws IOException, InterruptedException {
+        // promtool's time grows with the series
+        List<String> named = found("\\b(quorate_\\w+)", RULES);
+        well.keySet().removeIf(series -> !named.contains(series.replaceFirst("\\{.*", "")));
         well.put("up", "1");
         well.put("quorate_link_pings_sent_total" + LINK, "0+60x30");
         well.put("quorate_link_pongs_received_total" + LINK, "0+60x30");
