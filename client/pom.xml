@@ -20,5 +20,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <!-- whoever uses the binder has it -->
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><optional>true</optional></dependency>
   </dependencies>
 </project>

@@ -20,5 +20,6 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId></dependency>
     <!-- whoever writes tests has it -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -7,8 +7,10 @@ module org.quorate.client {
     requires org.quorate.ipc;
     requires org.quorate.posix;
     requires org.slf4j;
+    requires static micrometer.core;
 
     exports org.quorate.client;
+    exports org.quorate.client.micrometer;
     exports org.quorate.client.replicated;
     exports org.quorate.client.connection to
             org.quorate.embedded,
