@@ -16,7 +16,7 @@ final class Pages implements HttpHandler {
 
     Pages(Dashboard dashboard, Supplier<NodeFacts> own) {
         this.dashboard = dashboard;
-        this.others = Map.of("/metrics", new MetricsHandler(own), "/openapi.json", new OpenApiHandler());
+        this.others = Map.of(MetricsHandler.PATH, new MetricsHandler(own), OpenApiHandler.PATH, new OpenApiHandler());
     }
 
     @Override

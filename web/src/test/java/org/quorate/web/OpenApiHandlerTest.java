@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -20,13 +21,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.gather.FactsAnswer;
+import org.quorate.diagnosis.gather.FactsJson;
 import org.quorate.management.Signature;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.peer.HttpsPeer;
+import org.quorate.web.acts.Acts;
 
 class OpenApiHandlerTest {
     private final JsonNode description = served();
-    private final Map<String, Signature> requests = new ClusterApi(System.out::println).requests();
+    private final Map<String, Signature> requests = new HashMap<>();
+    private final NodeFacts facts = NodeFacts.unknown("pve1", 0, "not asked");
+
+    OpenApiHandlerTest() {
+        requests.putAll(new ClusterApi(System.out::println).requests());
+        requests.putAll(new Acts(() -> facts, System.out::println).requests());
+        requests.put("GET " + FactsAnswer.PATH, Signature.NONE);
+    }
 
     private static JsonNode served() {
         try {
@@ -93,6 +105,13 @@ class OpenApiHandlerTest {
                     .containsExactlyInAnyOrderElementsOf(signature.formats().keySet());
             assertThat(required).as(request).containsExactlyInAnyOrderElementsOf(signature.required());
         });
+    }
+
+    @Test
+    void theFactsHaveWhatItSays() {
+        assertThat(description.at("/components/schemas/Facts/properties").properties())
+                .isNotEmpty()
+                .allMatch(member -> FactsJson.write(facts).has(member.getKey()));
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -15,6 +16,7 @@ import org.quorate.diagnosis.fact.Words;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
 import org.quorate.management.host.MachineLock;
 import org.quorate.management.keys.Secrets;
@@ -61,6 +63,17 @@ public final class Acts {
         return taken::close;
     }
 
+    /** Each request, such as {@code POST /quorate/acts/link}, with its parameters. */
+    public Map<String, Signature> requests() {
+        Map<String, Signature> requests = new TreeMap<>();
+        acts.forEach((name, act) -> requests.put("POST " + PATH + name, signature(act)));
+        return requests;
+    }
+
+    private static Signature signature(Act act) {
+        return act.parameters().optional("seal", ValueFormat.TEXT).flag("yes");
+    }
+
     /** @param who the user and his address, for the log */
     public JsonNode answer(String who, String name, Map<String, String> parameters) throws IOException {
         Act act = acts.get(name);
@@ -69,8 +82,7 @@ public final class Acts {
                     Refusal.Kind.UNKNOWN_REQUEST,
                     "there is no such act; there are " + Words.all(new TreeSet<>(acts.keySet())));
         }
-        Given given =
-                act.parameters().optional("seal", ValueFormat.TEXT).flag("yes").check(parameters);
+        Given given = signature(act).check(parameters);
         if (!given.has("seal")) {
             Plan plan = act.plan(given);
             return json(plan).put("seal", seal(plan));
