@@ -11,6 +11,6 @@ groups:
         expr: ha_cluster_corosync_quorum_votes{type="total_votes"} < ignoring (type) ha_cluster_corosync_quorum_votes{type="expected_votes"}
         for: 5m
       - alert: FewMembers
-        expr: count(ha_cluster_corosync_member_votes) < 3
+        expr: count by (instance) (ha_cluster_corosync_member_votes) < 3
       - alert: RingFaulty
         expr: ha_cluster_corosync_ring_errors > 0

@@ -8,31 +8,40 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Cases for {@code promtool test rules}: series with a value each minute, and the alerts that fire after half an hour. */
+/**
+ * Cases for {@code promtool test rules}: series with a value each minute, and the alerts that fire after half an hour. They run as
+ * instances of one job, for promtool makes a data base for each of its tests.
+ */
 final class RuleTrials {
     private final ObjectNode file = new ObjectMapper().createObjectNode();
+    private final ArrayNode input;
+    private final ArrayNode expected;
 
     RuleTrials(Path rules) {
         file.put("evaluation_interval", "1m")
                 .putArray("rule_files")
                 .add(rules.toAbsolutePath().toString());
+        ObjectNode test = file.putArray("tests").addObject().put("interval", "1m");
+        input = test.putArray("input_series");
+        expected = test.putArray("promql_expr_test")
+                .addObject()
+                .put("expr", "group by (instance, alertname) (ALERTS{alertstate=\"firing\"})")
+                .put("eval_time", "30m")
+                .putArray("exp_samples");
     }
 
     /** @param series each with a constant, or with values in promtool's notation */
     void add(String name, Map<String, String> series, String... firing) {
-        ObjectNode trial =
-                file.withArrayProperty("tests").addObject().put("name", name).put("interval", "1m");
-        series.forEach((labelled, values) -> trial.withArrayProperty("input_series")
-                .addObject()
-                .put("series", labelled)
+        String instance = "{instance=\"" + name + "\",";
+        series.forEach((labelled, values) -> input.addObject()
+                .put(
+                        "series",
+                        (labelled.contains("{") ? labelled : labelled + "{}").replace("{", instance + "job=\"lab\","))
                 .put("values", values.contains("x") ? values : values + "+0x30"));
-        ArrayNode expected = trial.putArray("promql_expr_test")
-                .addObject()
-                .put("expr", "group by (alertname) (ALERTS{alertstate=\"firing\"})")
-                .put("eval_time", "30m")
-                .putArray("exp_samples");
         for (String alert : firing) {
-            expected.addObject().put("labels", "{alertname=\"" + alert + "\"}").put("value", 1);
+            expected.addObject()
+                    .put("labels", instance + "alertname=\"" + alert + "\"}")
+                    .put("value", 1);
         }
     }
 
