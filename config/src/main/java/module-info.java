@@ -4,6 +4,7 @@ module org.quorate.config {
     requires static transitive org.jspecify;
 
     exports org.quorate.config;
+    exports org.quorate.config.audit;
     exports org.quorate.config.cmap;
     exports org.quorate.config.file;
     exports org.quorate.config.host;

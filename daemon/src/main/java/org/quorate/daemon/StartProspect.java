@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
+import org.quorate.config.audit.Rehearsal;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationRemarks;
 import org.quorate.config.reading.ConfigurationResult;
@@ -17,7 +18,7 @@ import org.quorate.engine.Node;
  * @param notices warnings and errors, in order
  * @param failure how it would end, or {@code null} if the node would run
  */
-record StartProspect(
+public record StartProspect(
         List<ConfigurationNotice> notices, @Nullable Failure failure) {
     static StartProspect of(ConfigurationResult result) {
         if (!(result instanceof ConfigurationResult.Accepted accepted)) {
@@ -42,6 +43,16 @@ record StartProspect(
         return new StartProspect(
                 notices,
                 rehearsal.exitStatus() == 0 ? null : new Failure(rehearsal.exitStatus(), rehearsal.exitPlace()));
+    }
+
+    /** The same for {@code quorate config check}: a {@link Rehearsal}. */
+    public static Rehearsal.Outcome rehearse(ConfigurationResult.Accepted accepted) {
+        StartProspect prospect = of(accepted);
+        List<String> texts =
+                prospect.notices.stream().map(ConfigurationNotice::text).toList();
+        return prospect.failure == null
+                ? new Rehearsal.Outcome(null, texts)
+                : new Rehearsal.Outcome(texts.getLast(), List.of());
     }
 
     static String invalidPriority(String value) {

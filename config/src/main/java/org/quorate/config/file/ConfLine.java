@@ -63,7 +63,8 @@ record ConfLine(int number, String raw, Kind kind, String name, String value) {
         return limit;
     }
 
-    private static ConfLine read(int number, String raw) {
+    /** @param raw with its line end, at most {@link #MAX_BYTES} */
+    static ConfLine read(int number, String raw) {
         boolean ended = raw.endsWith("\n");
         boolean endOfFile = !ended && raw.length() < MAX_BYTES;
         int nul = raw.indexOf('\0');

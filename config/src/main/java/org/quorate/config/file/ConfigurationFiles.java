@@ -19,17 +19,22 @@ public final class ConfigurationFiles {
     public static Cmap load(String path, HostEnvironment host) throws ConfSyntaxException {
         Cmap map = new Cmap();
         new ConfigurationStore(path, map, host).store(contentOf(path, host));
-        int slash = path.lastIndexOf('/');
-        String directory = (slash < 0 ? "." : path.substring(0, slash)) + "/uidgid.d";
-        List<String> names = host.listFiles(directory).stream().sorted().toList();
-        for (String name : names) {
-            String file = directory + '/' + name;
+        for (String file : uidGidFiles(path, host)) {
             UidGidStore.storeFile(file, contentOf(file, host), map, host);
         }
         return map;
     }
 
-    private static byte[] contentOf(String path, HostEnvironment host) throws ConfSyntaxException {
+    static List<String> uidGidFiles(String path, HostEnvironment host) {
+        int slash = path.lastIndexOf('/');
+        String directory = (slash < 0 ? "." : path.substring(0, slash)) + "/uidgid.d";
+        return host.listFiles(directory).stream()
+                .sorted()
+                .map(name -> directory + '/' + name)
+                .toList();
+    }
+
+    static byte[] contentOf(String path, HostEnvironment host) throws ConfSyntaxException {
         return switch (host.read(path)) {
             case FileRead.Content content -> content.bytes();
             case FileRead.NotOpened failed ->

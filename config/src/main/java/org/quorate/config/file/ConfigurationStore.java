@@ -3,6 +3,7 @@ package org.quorate.config.file;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ final class ConfigurationStore {
     private final HostEnvironment host;
     private final Deque<Section> open = new ArrayDeque<>();
     private final Map<String, CmapValue> collected = new LinkedHashMap<>();
+    private final Map<String, List<Integer>> collectedOrigins = new HashMap<>();
+    private final Map<String, List<Integer>> origins = new HashMap<>();
     private final List<CmapValue> memberAddresses = new ArrayList<>();
     private String linkNumber = DEFAULT_LINK;
     private @Nullable String subsystem;
@@ -49,15 +52,31 @@ final class ConfigurationStore {
 
     void store(byte[] content) throws ConfSyntaxException {
         for (ConfLine next : ConfLine.split(content)) {
-            line = next.number();
-            switch (next.kind()) {
-                case NOTHING -> {}
-                case OPEN -> opened(next.name());
-                case KEY -> keyRead(next.name(), next.value());
-                case CLOSE -> closed(open.pop());
-                case BROKEN -> throw error(next.name());
-            }
+            store(next);
         }
+    }
+
+    /** After an error more lines may follow; a section that could not be opened is not open. */
+    void store(ConfLine next) throws ConfSyntaxException {
+        line = next.number();
+        switch (next.kind()) {
+            case NOTHING -> {}
+            case OPEN -> opened(next.name());
+            case KEY -> keyRead(next.name(), next.value());
+            case CLOSE -> closed(open.pop());
+            case BROKEN -> throw error(next.name());
+        }
+    }
+
+    /** The lines that have set each key of the map, ascending; the last one counts. */
+    Map<String, List<Integer>> origins() {
+        return origins;
+    }
+
+    /** What a key of the open section is called in the map, unless that depends on the section's other keys. */
+    String pathOf(String key) {
+        Section section = open.element();
+        return section.state == SectionState.NODE ? "nodelist.node." + node + '.' + key : section.join(key);
     }
 
     private void opened(String name) throws ConfSyntaxException {
@@ -83,8 +102,14 @@ final class ConfigurationStore {
 
     private void startCollecting() {
         collected.clear();
+        collectedOrigins.clear();
         subsystem = null;
         daemonName = null;
+    }
+
+    private void collect(String key, CmapValue value) {
+        collected.put(key, value);
+        collectedOrigins.computeIfAbsent(key, _ -> new ArrayList<>()).add(line);
     }
 
     private void keyRead(String key, String value) throws ConfSyntaxException {
@@ -105,11 +130,11 @@ final class ConfigurationStore {
                 } else if (key.equals("name") && section.state == SectionState.LOGGING_DAEMON) {
                     daemonName = value;
                 } else {
-                    collected.put(key, ByteText.value(value));
+                    collect(key, ByteText.value(value));
                 }
             }
             case NODE -> {
-                String numbered = "nodelist.node." + node + '.' + key;
+                String numbered = pathOf(key);
                 put(numbered, typed("nodelist.node." + key, value, numbered));
             }
             case UIDGID -> new UidGidStore(file, line, map, host).store(path, value);
@@ -137,7 +162,7 @@ final class ConfigurationStore {
                     "knet_ping_timeout",
                     "knet_ping_precision",
                     "knet_pong_count",
-                    "knet_transport" -> collected.put(key, typed(path, value, path));
+                    "knet_transport" -> collect(key, typed(path, value, path));
             default -> put(path, ByteText.value(value));
         }
     }
@@ -204,7 +229,7 @@ final class ConfigurationStore {
 
     private void putCollected(String prefix) throws ConfSyntaxException {
         for (var entry : collected.entrySet()) {
-            put(prefix + entry.getKey(), entry.getValue());
+            put(prefix + entry.getKey(), entry.getValue(), collectedOrigins.getOrDefault(entry.getKey(), List.of()));
         }
     }
 
@@ -237,11 +262,16 @@ final class ConfigurationStore {
     }
 
     private void put(String key, CmapValue value) throws ConfSyntaxException {
+        put(key, value, List.of(line));
+    }
+
+    private void put(String key, CmapValue value, List<Integer> lines) throws ConfSyntaxException {
         StatusCode status = map.set(key, value);
         if (status != StatusCode.OK) {
             String shown = ByteText.display(key);
             throw error("Can't store key \"" + shown + "\" into icmap, returned error is " + status.csName());
         }
+        origins.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(lines);
     }
 
     private void checkPath(Section section, String name, String reason) throws ConfSyntaxException {

@@ -1,5 +1,6 @@
 package org.quorate.config.key;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.Cmap;
@@ -109,6 +110,11 @@ public final class KeyValues {
                 .flatMap(key -> key.violationsIn(this))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Each way in which this value is beyond its limits. */
+    public List<String> violations(Key key) {
+        return key.violationsIn(this).toList();
     }
 
     /** Writes what is published of a section into the map, below {@code runtime.config.} (spec 50 §10). */

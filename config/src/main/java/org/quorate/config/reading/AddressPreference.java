@@ -20,7 +20,7 @@ public enum AddressPreference {
     }
 
     /** @param keyword as the parser has let it pass */
-    static AddressPreference of(String keyword) {
+    public static AddressPreference of(String keyword) {
         for (AddressPreference preference : values()) {
             if (preference.keyword.equals(keyword)) {
                 return preference;
@@ -29,7 +29,8 @@ public enum AddressPreference {
         throw new IllegalArgumentException("no ip_version: " + keyword);
     }
 
-    Optional<IpAddress> choose(List<IpAddress> addresses) {
+    /** The address that is taken of those of a name. */
+    public Optional<IpAddress> choose(List<IpAddress> addresses) {
         boolean v6First = this == IPV6 || this == IPV6_4;
         boolean strict = this == IPV4 || this == IPV6;
         Optional<IpAddress> preferred =

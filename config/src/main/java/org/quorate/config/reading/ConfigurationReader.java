@@ -31,6 +31,11 @@ public final class ConfigurationReader {
         } catch (ConfSyntaxException e) {
             return refused(ReadStage.FILES, e.text(), LoggingConfiguration.DEFAULT, List.of());
         }
+        return read(map, host);
+    }
+
+    /** @param map what the files configure; it gets the derived keys */
+    public static ConfigurationResult read(Cmap map, HostEnvironment host) {
         LoggingConfiguration logging;
         try {
             logging = LoggingReader.read(map, host);

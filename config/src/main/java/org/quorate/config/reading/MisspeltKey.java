@@ -7,14 +7,14 @@ import org.quorate.config.key.Key;
 import org.quorate.config.key.Keys;
 
 /** Recognises a key that is written wrongly: it is stored, and does nothing. */
-final class MisspeltKey {
+public final class MisspeltKey {
     /** Letters put in, left out, changed or exchanged. */
     private static final int MOST_SLIPS = 2;
 
     private MisspeltKey() {}
 
     /** The key that was probably meant; {@code null} if this one is known, or like none. */
-    static @Nullable String meantBy(String section, String key) {
+    public static @Nullable String meantBy(String section, String key) {
         if (Keys.find(section + '.' + key) != null) {
             return null;
         }

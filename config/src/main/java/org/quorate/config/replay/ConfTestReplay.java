@@ -48,7 +48,8 @@ public final class ConfTestReplay {
         }
     }
 
-    private static ConfigurationTest.Outcome run(ConfTestCase recorded) {
+    /** With the files of the case. */
+    public static RecordedHost machine(ConfTestCase recorded) {
         RecordedHost host = RecordedHost.node1(recorded.hostName());
         host.addFile("/etc/corosync/.keep", new byte[0]);
         byte[] conf = recorded.conf();
@@ -56,14 +57,19 @@ public final class ConfTestReplay {
             host.addFile(recorded.installedAs(), conf);
         }
         recorded.extraFiles().forEach(host::addFile);
-        return ConfigurationTest.run(path(recorded), host, timestamp -> switch (timestamp) {
+        return host;
+    }
+
+    private static ConfigurationTest.Outcome run(ConfTestCase recorded) {
+        return ConfigurationTest.run(path(recorded), machine(recorded), timestamp -> switch (timestamp) {
             case OFF -> "";
             case ON -> "Jan 01 00:00:00";
             case HIRES -> "Jan 01 00:00:00.000";
         });
     }
 
-    private static String path(ConfTestCase recorded) {
+    /** Of the file that is tested. */
+    public static String path(ConfTestCase recorded) {
         int option = recorded.argv().indexOf("-c");
         return option < 0 || option + 1 == recorded.argv().size()
                 ? "/etc/corosync/corosync.conf"

@@ -1,0 +1,147 @@
+package org.quorate.config.audit;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.quorate.base.Spelling;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.Keys;
+import org.quorate.config.key.ProcessKeys;
+import org.quorate.config.key.TotemKeys;
+import org.quorate.config.reading.MisspeltKey;
+
+/** Lines that do not do what they say: unknown, misspelt or misplaced keys, keys without effect, keys given twice. */
+final class KeyWarnings {
+    private static final String REMOVE = "Remove the line";
+    private static final Pattern NUMBERED = Pattern.compile("^(totem\\.interface|nodelist\\.node)\\.\\d+\\.");
+    private static final Pattern OF_SUBSYSTEM = Pattern.compile("^logging\\.logger_subsys\\.[^.]+\\.");
+
+    /** Read by the quorum device, by Pacemaker or by other daemons, or known under a second name. */
+    private static final Pattern READ_ELSEWHERE = Pattern.compile(
+            "(uidgid|resources\\.(system|process)|logging\\.logging_daemon|quorum\\.device\\.(?!net\\.)[^.]+)\\..*"
+                    + "|nodelist\\.node\\.datacenterid|logging\\.(to_file|syslog_level)");
+
+    private static final String NET = "quorum.device.net.";
+    private static final List<String> NET_KEYS = List.of(
+            "host",
+            "port",
+            "tls",
+            "algorithm",
+            "tie_breaker",
+            "connect_timeout",
+            "force_ip_version",
+            "keep_active_partition_tie_breaker",
+            "second_host",
+            "second_port",
+            "handover");
+
+    /** Sections of corosync 1 and 2, and what only corosync does. */
+    private static final Pattern OBSOLETE = Pattern.compile(
+            "(amf|aisexec|service|event|qb|nozzle|totem\\.interface\\.member)\\..*|compatibility|totem\\.(vsftype|crypto_type|crypto_accept|crypto_compat)|resources\\.watchdog_device");
+
+    private final Draft draft;
+
+    private KeyWarnings(Draft draft) {
+        this.draft = draft;
+    }
+
+    static void addTo(Draft draft) {
+        draft.keys("").stream().filter(key -> !draft.linesOf(key).isEmpty()).forEach(new KeyWarnings(draft)::look);
+    }
+
+    /** Whether any program of a cluster reads this key of the map. */
+    static boolean isKnown(String key) {
+        String path = pathOf(key);
+        return Keys.find(path) != null
+                || READ_ELSEWHERE.matcher(path).matches()
+                || (path.startsWith(NET) && NET_KEYS.contains(path.substring(NET.length())));
+    }
+
+    /** As {@link Key#path}. */
+    private static String pathOf(String key) {
+        return OF_SUBSYSTEM.matcher(NUMBERED.matcher(key).replaceFirst("$1.")).replaceFirst("logging.");
+    }
+
+    private void look(String key) {
+        String path = pathOf(key);
+        Key described = Keys.find(path);
+        List<Integer> lines = draft.linesOf(key);
+        if (path.equals("totem.interface.ringnumber")) {
+            draft.warning(
+                    key,
+                    "ringnumber is corosync 2's word and is not read: the section is for link 0",
+                    "Write linknumber in its place");
+        } else if (OBSOLETE.matcher(path).matches()) {
+            draft.warning(
+                    key,
+                    key + " has no effect: it is of an older corosync, or of a part that Quorate does not have",
+                    REMOVE);
+        } else if (!isKnown(key)) {
+            draft.warning(key, key + " is not known and has no effect", remedyOfUnknown(path));
+        } else if (described != null
+                && described.meaning().startsWith("no effect")
+                && !described.name().equals("cluster_uuid")) {
+            draft.warning(key, key + " has " + described.meaning(), REMOVE);
+        } else if (lines.size() > 1 && !path.equals("logging.subsys")) {
+            draft.warning(
+                    key,
+                    key + " is given in line " + lines.getFirst() + ", too; the last one counts",
+                    "Remove one of them"
+                            + (path.startsWith("totem.interface.")
+                                    ? ", or give each interface section its linknumber"
+                                    : ""));
+        } else if (described != null) {
+            lookAtValue(key, described);
+        }
+    }
+
+    private static String remedyOfUnknown(String path) {
+        int dot = path.lastIndexOf('.');
+        String name = path.substring(dot + 1);
+        String section = path.substring(0, Math.max(0, dot));
+        String meant = path.startsWith(NET)
+                ? Spelling.nearest(name, NET_KEYS)
+                : MisspeltKey.meantBy(section, name.toLowerCase(Locale.ROOT));
+        if (meant == null && Keys.find(section + '.' + name.toLowerCase(Locale.ROOT)) != null) {
+            meant = name.toLowerCase(Locale.ROOT);
+        }
+        return Keys.all()
+                .filter(key -> key.name().equals(name))
+                .min(Comparator.comparingInt(key -> Spelling.distance(key.path(), path)))
+                .map(key -> "It belongs into the section " + key.section().path()
+                        + "; check the section's name and the braces")
+                .orElse(
+                        meant == null
+                                ? REMOVE + ", unless another program reads it"
+                                : "Write " + meant + ", if that is meant");
+    }
+
+    private void lookAtValue(String key, Key described) {
+        String value = draft.text(key);
+        String transport = draft.values().text(TotemKeys.TRANSPORT);
+        boolean isOfLogging = described.section().equals(ProcessKeys.LOGGING);
+        if ((described.isFlag() || described.equals(TotemKeys.SECAUTH))
+                && !isOfLogging
+                && !List.of(described.rangeText().split(", ", -1)).contains(value)) {
+            draft.warning(
+                    key,
+                    "'" + value + "' is not understood, so " + described.name() + " is " + described.defaultText(),
+                    "Write one of these: " + described.rangeText());
+        } else if (!transport.equals("knet")
+                && (described.name().startsWith("knet_") || described.equals(TotemKeys.LINK_MODE))) {
+            draft.warning(
+                    key,
+                    key + " has no effect with the transport " + transport,
+                    REMOVE + ", or write 'transport: knet'");
+        } else if (!transport.equals("udp") && described.meaning().startsWith("udp:")) {
+            draft.warning(key, key + " has no effect with the transport " + transport, REMOVE);
+        } else if (!described.isSecret() && value.matches("(?s)\".*\"|.*\\s#.*|.*;")) {
+            draft.warning(
+                    key,
+                    "Quotes, semicolons and comments behind a value are part of it: " + described.name() + " is '"
+                            + value + "'",
+                    "Write the value alone");
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package org.quorate.config.audit;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.key.EffectiveValue;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.QuorumKeys;
+
+/** What a valid configuration comes to, under names that do not depend on the order of its nodes. */
+final class ValuesInEffect {
+    private static final Pattern OF_NODE = Pattern.compile("(nodelist\\.node\\.\\d+\\.)(.*)");
+
+    /** @param described {@code null} for a key that only another program, or only a part of the log, reads */
+    record Value(String text, @Nullable Key described) {}
+
+    private final ConfigurationAudit audit;
+    private final Map<String, Value> values = new LinkedHashMap<>();
+
+    private ValuesInEffect(ConfigurationAudit audit) {
+        this.audit = audit;
+    }
+
+    /** In the order of the manual. Secrets are in it. */
+    static Map<String, Value> of(ConfigurationAudit audit) {
+        ValuesInEffect all = new ValuesInEffect(audit);
+        Draft draft = audit.draft();
+        for (EffectiveValue value : EffectiveValue.allOf(draft.map())) {
+            String text = value.text() != null ? value.text() : all.beyondKeys(value);
+            if (!text.isEmpty()) {
+                all.values.put(all.nameOf(value.path()), new Value(text, value.key()));
+            }
+        }
+        draft.keys("").stream()
+                .filter(KeyWarnings::isKnown)
+                .forEach(key -> all.values.putIfAbsent(all.nameOf(key), new Value(draft.text(key), null)));
+        return all.values;
+    }
+
+    private String beyondKeys(EffectiveValue value) {
+        Draft draft = audit.draft();
+        Key key = value.key();
+        if (key.equals(QuorumKeys.EXPECTED_VOTES)) {
+            return Long.toString(Votes.of(draft).total());
+        }
+        if (key.equals(QuorumKeys.DEVICE_VOTES)) {
+            return Long.toString(Votes.of(draft).ofDevice());
+        }
+        if (key.equals(QuorumKeys.WAIT_FOR_ALL)) {
+            return draft.values().text(QuorumKeys.TWO_NODE);
+        }
+        return asRead(value.path());
+    }
+
+    private String nameOf(String key) {
+        Matcher node = OF_NODE.matcher(key);
+        return node.matches() ? "nodelist.node[" + asRead(node.group(1) + "nodeid") + "]." + node.group(2) : key;
+    }
+
+    /** The reader adds node ids and multicast addresses that it has made. */
+    private String asRead(String key) {
+        CmapValue value = audit.accepted().map().get(key);
+        return value == null ? "" : value.text();
+    }
+}

@@ -1,0 +1,157 @@
+package org.quorate.config.file;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.config.cmap.CmapType;
+import org.quorate.config.host.FileRead;
+import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.Keys;
+
+/** Reads what {@link ConfigurationFiles} reads, but goes on after an error, and remembers where each key stands. */
+public final class LenientReading {
+    private static final Map<String, String> SWITCHES =
+            Map.of("yes", "1", "on", "1", "true", "1", "no", "0", "off", "0", "false", "0");
+
+    private final String path;
+    private final Cmap map = new Cmap();
+    private final List<Flaw> flaws = new ArrayList<>();
+    private final ConfigurationStore store;
+    private boolean hasContent = true;
+
+    private LenientReading(String path, HostEnvironment host) {
+        this.path = path;
+        store = new ConfigurationStore(path, map, host);
+    }
+
+    public static LenientReading of(String path, HostEnvironment host) {
+        LenientReading reading = new LenientReading(path, host);
+        try {
+            if (host.read(path) instanceof FileRead.NotRead directory) {
+                // the reader takes it for an empty file, and refuses that
+                throw ConfSyntaxException.unreadable(path, directory.error().text());
+            }
+            reading.storeAll(reading.lines(ConfigurationFiles.contentOf(path, host), host));
+        } catch (ConfSyntaxException unreadable) {
+            reading.hasContent = false;
+            reading.flaw(path, "", unreadable, "Name a corosync.conf that this user may read");
+        }
+        for (String file : ConfigurationFiles.uidGidFiles(path, host)) {
+            try {
+                UidGidStore.storeFile(file, ConfigurationFiles.contentOf(file, host), reading.map, host);
+            } catch (ConfSyntaxException refused) {
+                reading.flaw(
+                        file,
+                        "",
+                        refused,
+                        "Have nothing in this directory but readable files with 'uidgid {', 'uid: USER', 'gid: GROUP' and '}'");
+            }
+        }
+        return reading;
+    }
+
+    /** What could be stored. */
+    public Cmap map() {
+        return map;
+    }
+
+    /** None exactly if {@link ConfigurationFiles#load} takes the files. */
+    public List<Flaw> flaws() {
+        return List.copyOf(flaws);
+    }
+
+    /** Whether the file could be read as text at all. */
+    public boolean hasContent() {
+        return hasContent;
+    }
+
+    /** The lines that set a key of the map, ascending; the last one counts. */
+    public List<Integer> linesOf(String key) {
+        return List.copyOf(store.origins().getOrDefault(key, List.of()));
+    }
+
+    /** Nothing is guessed in a file that the parser takes, however odd it looks. */
+    private List<ConfLine> lines(byte[] content, HostEnvironment host) {
+        try {
+            new ConfigurationStore(path, new Cmap(), host).store(content);
+            return ConfLine.split(content);
+        } catch (ConfSyntaxException refused) {
+            List<ConfLine> guessed = GuessedLines.of(path, content, flaws);
+            hasContent = !guessed.isEmpty();
+            return guessed;
+        }
+    }
+
+    private void storeAll(List<ConfLine> lines) {
+        int unopened = 0;
+        for (ConfLine line : lines) {
+            if (unopened > 0) {
+                unopened += line.kind() == ConfLine.Kind.OPEN ? 1 : line.kind() == ConfLine.Kind.CLOSE ? -1 : 0;
+                continue;
+            }
+            try {
+                store.store(line);
+            } catch (ConfSyntaxException refused) {
+                unopened = line.kind() == ConfLine.Kind.OPEN ? 1 : 0;
+                String key = line.kind() == ConfLine.Kind.KEY ? ByteText.display(store.pathOf(line.name())) : "";
+                flaw(path, key, refused, remedy(line, key, refused.reason()));
+            }
+        }
+    }
+
+    private String remedy(ConfLine line, String key, String reason) {
+        if (reason.startsWith("Can't store key")) {
+            return "Use only letters, digits and . _ - / in names of keys and sections, three or more; look for an invisible character, such as a no-break space";
+        }
+        if (reason.endsWith("path too long")) {
+            return "Shorten the name, or look for a section that is not closed";
+        }
+        if (line.kind() == ConfLine.Kind.CLOSE) {
+            return "Add that key to the section that ends here";
+        }
+        if (reason.contains("Only ")) {
+            return "Remove the line";
+        }
+        for (String value : meant(line.value())) {
+            if (isStored(new ConfLine(line.number(), line.raw(), line.kind(), line.name(), value))) {
+                return "Write '" + ByteText.display(line.name() + ": " + value) + "'"
+                        + (line.value().contains("#") ? "; a comment needs a line of its own" : "");
+            }
+        }
+        Key described = Keys.find(key.replaceFirst("\\.\\d+\\.", "."));
+        if (described == null) {
+            return "Write a whole number" + (key.startsWith("uidgid.") ? " below 4294967295, or a name" : "");
+        }
+        String unit = described.unitText().isEmpty() ? "" : " of " + described.unitText();
+        String range = described.rangeText().isEmpty() ? "" : ": " + described.rangeText();
+        return (described.type() == CmapType.STRING ? "Write one of these" : "Write a whole number" + unit) + range;
+    }
+
+    /** What people write who know other formats. */
+    private static List<String> meant(String value) {
+        String bare = value.replaceFirst("\\s*(#|//).*", "")
+                .replaceAll("^[\"']|[\"';,]+$", "")
+                .toLowerCase(Locale.ROOT);
+        return Stream.of(bare, bare.replaceFirst("(?<=\\d)\\s*ms$", ""), SWITCHES.getOrDefault(bare, bare))
+                .filter(other -> !other.equals(value))
+                .toList();
+    }
+
+    private boolean isStored(ConfLine line) {
+        try {
+            store.store(line);
+            return true;
+        } catch (ConfSyntaxException refusedToo) {
+            return false;
+        }
+    }
+
+    private void flaw(String file, String key, ConfSyntaxException refused, String remedy) {
+        String reason = refused.reason().isEmpty() ? "4294967295 is nobody's id" : refused.reason();
+        flaws.add(new Flaw(file, refused.line(), key, reason, remedy));
+    }
+}
