@@ -7,6 +7,7 @@ module org.quorate.diagnosis {
     requires static transitive org.jspecify;
 
     exports org.quorate.diagnosis;
+    exports org.quorate.diagnosis.advice;
     exports org.quorate.diagnosis.fact;
     exports org.quorate.diagnosis.finding;
     exports org.quorate.diagnosis.gather;

@@ -1,0 +1,81 @@
+package org.quorate.diagnosis.advice;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.Event;
+import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.Ring;
+import org.quorate.diagnosis.fact.Unit;
+
+/**
+ * What a cluster's timeouts have to bear.
+ *
+ * @param roundTrip the longest between two nodes, in microseconds; {@code null} if none could be measured
+ * @param stall the longest time in which an engine was not scheduled, in ms; {@code null} if none is known
+ * @param silent the nodes that have not told what they measure
+ * @param hasWatchdog whether a watchdog resets some node that is without quorum for too long
+ */
+public record Measurements(
+        @Nullable Peak roundTrip, @Nullable Peak stall, List<String> silent, boolean hasWatchdog) {
+    /** A weekly backup is the commonest cause of stalls. */
+    public static final Duration STALLS_WITHIN = Duration.ofDays(7);
+
+    /** The highest of its kind, and where it was. */
+    public record Peak(long amount, String where) {}
+
+    public static Measurements of(ClusterFacts cluster) {
+        List<Node> nodes = cluster.nodes().isEmpty() ? List.of(cluster.own()) : cluster.nodes();
+        return new Measurements(
+                highest(nodes.stream().flatMap(node -> roundTrips(node, cluster))),
+                highest(nodes.stream().flatMap(Measurements::stalls)),
+                cluster.answers().stream()
+                        .filter(answer -> answer.facts() == null)
+                        .map(answer -> cluster.title(answer.id()))
+                        .toList(),
+                nodes.stream()
+                        .anyMatch(node -> node.facts()
+                                .unit("watchdog-mux")
+                                .filter(Unit::isActive)
+                                .isPresent()));
+    }
+
+    /** By echo requests, as the doctor takes them; where these are filtered, by knet's pings, which include the engines' time. */
+    private static Stream<Peak> roundTrips(Node node, ClusterFacts cluster) {
+        BiFunction<Integer, Long, String> where =
+                (link, to) -> "link " + link + " from " + node + " to " + cluster.title(to);
+        return Stream.concat(
+                node.facts().links().stream()
+                        .filter(link -> link.connected()
+                                && node.facts()
+                                        .echo(link.node(), link.link())
+                                        .filter(echo -> echo.answered() > 0)
+                                        .isEmpty())
+                        .map(link -> new Peak(link.latencyUs(), where.apply(link.link(), link.node()))),
+                node.facts().echoes().stream()
+                        .map(echo -> new Peak(echo.medianUs(), where.apply(echo.link(), echo.node()))));
+    }
+
+    private static Stream<Peak> stalls(Node node) {
+        Stream<Long> ofEngine = Stream.ofNullable(node.facts().ring())
+                .flatMap(ring -> ring.stalls().stream())
+                .filter(stall -> node.facts().takenMs() - stall.atMs() < STALLS_WITHIN.toMillis())
+                .map(Ring.Stall::lengthMs);
+        return Stream.concat(
+                        ofEngine,
+                        node.facts().recent(Event.Kind.STALLED, STALLS_WITHIN).stream()
+                                .map(Event::amount))
+                .map(ms -> new Peak(ms, node.toString()));
+    }
+
+    /** 0 stands for what has not been measured. */
+    private static @Nullable Peak highest(Stream<Peak> all) {
+        return all.filter(peak -> peak.amount() > 0)
+                .max(Comparator.comparingLong(Peak::amount))
+                .orElse(null);
+    }
+}
