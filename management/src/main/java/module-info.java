@@ -14,6 +14,7 @@ module org.quorate.management {
     exports org.quorate.management.api;
     exports org.quorate.management.change;
     exports org.quorate.management.conf;
+    exports org.quorate.management.firewall;
     exports org.quorate.management.host;
     exports org.quorate.management.join;
     exports org.quorate.management.keys;

@@ -17,6 +17,34 @@ public record Subnet(IpAddress address, int prefixBits) {
         return bits >= 8 && bits <= 8 * address.toBytes().length ? new Subnet(address, bits) : null;
     }
 
+    /** An address alone is a network of itself. {@code null} if the text is neither. */
+    public static @Nullable Subnet parseOrAddress(String text) {
+        IpAddress address = IpAddress.parse(text);
+        return address == null ? parse(text) : of(address);
+    }
+
+    public static Subnet of(IpAddress address) {
+        return new Subnet(address.withScope(0), 8 * address.toBytes().length);
+    }
+
+    public boolean isOneAddress() {
+        return prefixBits == 8 * address.toBytes().length;
+    }
+
+    /** With the lowest address of the network. */
+    public Subnet masked() {
+        byte[] bytes = address.toBytes();
+        for (int bit = prefixBits; bit < 8 * bytes.length; bit++) {
+            bytes[bit / 8] &= (byte) ~(0x80 >> (bit % 8));
+        }
+        return new Subnet(IpAddress.ofBytes(bytes), prefixBits);
+    }
+
+    /** As {@link #parseOrAddress} takes it. */
+    public String text() {
+        return isOneAddress() ? address.toString() : address + "/" + prefixBits;
+    }
+
     public boolean contains(IpAddress other) {
         BigInteger difference = new BigInteger(1, address.toBytes()).xor(new BigInteger(1, other.toBytes()));
         return other.isV6() == address.isV6() && difference.bitLength() <= 8 * address.toBytes().length - prefixBits;

@@ -95,7 +95,7 @@ public final class LinkChange implements AutoCloseable {
                     Refusal.of(e).text() + "\nLink " + link + " is taken away again. Check the addresses, and UDP port "
                             + options.getOrDefault(
                                     "mcastport", KeyValues.defaults().at(link).text(LinkKeys.MCASTPORT))
-                            + " in the firewalls.");
+                            + " in the firewalls; the rules of 'quorate firewall' need --allow for new addresses.");
         }
         operator.tell("link " + link + " works between all nodes");
     }

@@ -75,7 +75,7 @@ public final class InboundProbe {
             table.fail(
                     subject,
                     "nothing arrives at " + sent.path("to").asText() + " UDP port " + socket.getLocalPort(),
-                    "allow that port in the firewalls; check the address and the cable");
+                    "allow that port in the firewalls (rules of an earlier cluster go by 'quorate firewall --remove' here); check the address and the cable");
         } else {
             boolean isWhole = longest > word.length();
             table.check(

@@ -68,8 +68,8 @@ final class OutboundProbe {
                     table.fail(
                             subject,
                             "no answer from UDP port " + link.port(),
-                            "allow that port in the firewalls; see that it runs with the key in its "
-                                    + ThisMachine.AUTHKEY);
+                            "allow that port in the firewalls (with the rules of 'quorate firewall': add '--allow "
+                                    + own + "' there); see that it runs with the key in its " + ThisMachine.AUTHKEY);
                 } else {
                     table.check(
                             size == mtu,

@@ -1,0 +1,107 @@
+package org.quorate.management.firewall;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.quorate.config.ClusterConfiguration;
+import org.quorate.config.LinkParameters;
+import org.quorate.config.Transport;
+import org.quorate.management.Subnet;
+
+/** The ports that are guarded, and who may reach each. Everybody else is dropped there; other ports are left alone. */
+public final class AllowList {
+    private static final Comparator<Subnet> ORDER = Comparator.comparing(
+                    (Subnet source) -> source.address().isV6())
+            .thenComparing(Subnet::address)
+            .thenComparingInt(Subnet::prefixBits);
+
+    private final SortedMap<Port, SortedSet<Subnet>> sources = new TreeMap<>();
+
+    /** Guards the port, and lets these in besides those that may already. */
+    public AllowList guard(Port port, Collection<Subnet> allowed) {
+        sources.computeIfAbsent(port, _ -> new TreeSet<>(ORDER))
+                .addAll(allowed.stream().map(Subnet::masked).toList());
+        return this;
+    }
+
+    /** Guards each link's port for the addresses that the nodes have on that link, and for some more. */
+    public AllowList guardRing(ClusterConfiguration cluster, Collection<Subnet> more) {
+        for (LinkParameters link : cluster.knet().links()) {
+            List<Subnet> allowed = Stream.concat(
+                            cluster.members().stream()
+                                    .flatMap(member -> member.address(link.link()).stream())
+                                    .map(Subnet::of),
+                            more.stream())
+                    .toList();
+            guard(Port.udp(link.port()), allowed);
+            if (cluster.transport() == Transport.UDP && link.port() > 1) {
+                // nodes send from it
+                guard(Port.udp(link.port() - 1), allowed);
+            }
+        }
+        return this;
+    }
+
+    /** On all links. */
+    public static List<Subnet> addressesOf(ClusterConfiguration cluster) {
+        return cluster.members().stream()
+                .flatMap(member -> member.addresses().stream())
+                .flatMap(Optional::stream)
+                .map(Subnet::of)
+                .toList();
+    }
+
+    public List<Port> ports() {
+        return List.copyOf(sources.keySet());
+    }
+
+    /** IPv4 first; none of a port that is not guarded. */
+    public List<Subnet> sources(Port port) {
+        return List.copyOf(sources.getOrDefault(port, Collections.emptySortedSet()));
+    }
+
+    List<Subnet> sources(Port port, boolean isV6) {
+        return sources(port).stream()
+                .filter(source -> source.address().isV6() == isV6)
+                .toList();
+    }
+
+    /** How these rules, if they are the loaded ones, fall short of the wanted ones: a sentence each. */
+    public List<String> differencesTo(AllowList wanted) {
+        List<String> differences = new ArrayList<>();
+        for (Port port : wanted.ports()) {
+            if (!sources.containsKey(port)) {
+                differences.add(port + " is not guarded");
+                continue;
+            }
+            List<Subnet> mine = sources(port);
+            List<Subnet> theirs = wanted.sources(port);
+            theirs.stream()
+                    .filter(source -> !mine.contains(source))
+                    .forEach(source -> differences.add(source.text()
+                            + (covers(mine, source) ? " has no rule of its own at " : " is shut out of ")
+                            + port));
+            mine.stream()
+                    .filter(source -> !theirs.contains(source))
+                    .forEach(source -> differences.add(
+                            source.text() + " is let in at " + port + ", but is neither a node nor named by --allow"));
+        }
+        ports().stream()
+                .filter(port -> !wanted.sources.containsKey(port))
+                .forEach(port -> differences.add(port + " is guarded, but is neither a link's nor named by --guard"));
+        return differences;
+    }
+
+    private static boolean covers(List<Subnet> networks, Subnet part) {
+        return networks.stream()
+                .anyMatch(network -> network.prefixBits() <= part.prefixBits() && network.contains(part.address()));
+    }
+}

@@ -1,0 +1,60 @@
+package org.quorate.management.firewall;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.host.Programs;
+
+/** One of this machine's packet filters, by its own programs. */
+public record PacketFilter(Dialect dialect) {
+    /** Those that have a table or chain of ours. One that cannot be asked is told of, and must not keep the others from use. */
+    public static List<PacketFilter> inUse(Operator operator) throws IOException {
+        List<PacketFilter> found = new ArrayList<>();
+        for (Dialect dialect : Dialect.ALL) {
+            PacketFilter filter = new PacketFilter(dialect);
+            try {
+                if (filter.isInstalled() && filter.loaded().isPresent()) {
+                    found.add(filter);
+                }
+            } catch (Refusal failed) {
+                operator.warn("cannot tell whether " + dialect.name() + " has rules of ours: " + failed.text());
+            }
+        }
+        return found;
+    }
+
+    private boolean isInstalled() {
+        String program = dialect.listings().getFirst().getFirst();
+        return Stream.of(Objects.requireNonNullElse(System.getenv("PATH"), "").split(":", -1))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+    }
+
+    public Optional<LoadedRules> loaded() throws IOException {
+        if (!isInstalled()) {
+            throw new Refusal(dialect.listings().getFirst().getFirst() + " is not in the PATH: install the package "
+                    + dialect.name() + ", or choose another --format");
+        }
+        List<String> listings = new ArrayList<>();
+        for (List<String> command : dialect.listings()) {
+            listings.add(new String(Programs.output(new byte[0], command.toArray(String[]::new)), UTF_8));
+        }
+        return dialect.read(listings);
+    }
+
+    public void remove() throws IOException {
+        run(dialect.removal());
+    }
+
+    void run(String script) throws IOException {
+        byte[] _ = Programs.output(script.getBytes(UTF_8), dialect.interpreter().toArray(String[]::new));
+    }
+}
