@@ -13,15 +13,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate config}: about corosync.conf, without a daemon. */
-@Command(name = "config", description = "Look at a corosync.conf.", subcommands = ConfigCommand.Show.class)
+@Command(
+        name = "config",
+        description = "Look at a corosync.conf.",
+        subcommands = {
+            ConfigCommand.Show.class,
+            ConfigCheckCommand.class,
+            ConfigDiffCommand.class,
+            ConfigAdviseCommand.class
+        })
 final class ConfigCommand {
+    static final String USUAL_FILE = "/etc/corosync/corosync.conf";
+
     @Command(
             name = "show",
             description = "The value of each key, where it comes from, and when a change takes effect."
                     + " Needs no daemon and no key, and takes the file of any machine.")
     static final class Show implements Callable<Integer> {
         @Parameters(arity = "0..1", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}")
-        private String file = "/etc/corosync/corosync.conf";
+        private String file = USUAL_FILE;
 
         @Option(names = "--json", description = "One JSON object instead of text.")
         private boolean json;

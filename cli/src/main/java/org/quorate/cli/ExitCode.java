@@ -20,6 +20,9 @@ final class ExitCode {
     /** In a simulation the cluster did what it must never do. */
     static final int BROKEN_PROMISE = 102;
 
+    /** A dangerous act was not done, because there is neither a terminal to ask on nor {@code --yes}. */
+    static final int NEEDS_CONSENT = 103;
+
     static final int TIMEOUT = 124;
 
     private ExitCode() {}

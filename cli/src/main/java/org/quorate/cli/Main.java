@@ -67,6 +67,7 @@ import picocli.CommandLine.Command;
             ExecCommand.class,
             NodeCommands.Down.class,
             ConfigCommand.class,
+            FirewallCommand.class,
             FsCommand.class,
             SimulateCommand.class,
             RecordCommand.class,

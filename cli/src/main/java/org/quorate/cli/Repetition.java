@@ -20,8 +20,13 @@ final class Repetition {
 
     /** Whether standard output goes to a person; System.console() would look at the input too. */
     static boolean isTerminal() {
+        return isTerminal(1);
+    }
+
+    static boolean isTerminal(int descriptor) {
         try {
-            String device = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
+            String device = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+                    .toString();
             return device.startsWith("/dev/pts/") || device.startsWith("/dev/tty") || device.equals("/dev/console");
         } catch (IOException unknown) {
             return false;

@@ -21,10 +21,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.RingId;
+import org.quorate.cli.report.AdviceText;
+import org.quorate.cli.report.FirewallText;
 import org.quorate.cli.report.JsonDocument;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.QuorumStatus;
+import org.quorate.diagnosis.advice.Measurements;
+import org.quorate.diagnosis.advice.TimeoutAdvice;
+import org.quorate.diagnosis.fact.Settings;
+import org.quorate.management.firewall.Dialect;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
@@ -42,6 +48,7 @@ final class PublishedJsonTest {
         askADaemon(directory);
         askAFileSystem(directory);
         run("config", "show", "--json", ConfigCommandTest.file(directory, "key: hush"));
+        lookAtConfigurations(directory);
         run("simulate", "--json", "--nodes", "3", "--seed", "4", "--duration", "20s", "--faults", "all");
         addWhatNeedsMoreThanADaemon();
 
@@ -108,6 +115,24 @@ final class PublishedJsonTest {
                 "--json",
                 "--database",
                 ServedTree.database(directory).toString());
+    }
+
+    /** The advice and the state of the firewall are made here, as they take a cluster and root. */
+    private void lookAtConfigurations(Path directory) throws IOException {
+        String old = ConfigCheckAndDiffTest.file(directory.resolve("old.conf"), "");
+        run("config", "check", "--json", "--any-machine", old);
+        run(
+                "config",
+                "diff",
+                "--json",
+                old,
+                ConfigCheckAndDiffTest.file(directory.resolve("new.conf"), "totem {~token: 5000~}"));
+        run("firewall", "--json", "--config", old);
+        add(new FirewallText.State(Dialect.ALL.getFirst(), true, List.of("a difference"), 30L, List.of("a link"))
+                .json());
+        add(new FirewallText.State(Dialect.ALL.getLast(), false, List.of(), null, null).json());
+        add(AdviceText.json(TimeoutAdvice.of(
+                Settings.NONE, new Measurements(new Measurements.Peak(300, "a link"), null, List.of("a node"), true))));
     }
 
     /** A quorum device, every flag at once, the highest node id, a binary value. */

@@ -1,0 +1,45 @@
+package org.quorate.cli;
+
+import java.util.concurrent.Callable;
+import org.quorate.cli.report.DiffText;
+import org.quorate.config.audit.ConfigurationDiff;
+import org.quorate.daemon.StartProspect;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.runtime.host.LocalMachine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate config diff}. */
+@Command(
+        name = "diff",
+        description =
+                "What changes in effect if a cluster that runs with OLD gets NEW. Exit status 0 a reload is enough,"
+                        + " 100 a restart is needed, 1 the reload would be refused or a file has errors.")
+final class ConfigDiffCommand implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "OLD", description = "The file that the nodes run with.")
+    private String before = "";
+
+    @Parameters(index = "1", paramLabel = "NEW", description = "The file that they are to get.")
+    private String after = "";
+
+    @Option(names = "--json", description = "One JSON object instead of text.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws CommandFailure {
+        ConfigurationDiff diff;
+        try {
+            diff = ConfigurationDiff.of(before, after, new LocalMachine(null, null), StartProspect::rehearse);
+        } catch (ConfigurationDiff.Unusable unusable) {
+            throw new CommandFailure(Words.printable(String.valueOf(unusable.getMessage()))
+                    + "\nNo node starts with that file; 'quorate config check --any-machine FILE' tells all errors");
+        }
+        System.out.print(json ? DiffText.json(before, after, diff) + '\n' : DiffText.text(diff));
+        return switch (diff.effect()) {
+            case NONE, RELOAD -> ExitCode.OK;
+            case RESTART, RESTART_ALL -> ExitCode.DEGRADED;
+            case REFUSED -> ExitCode.ERROR;
+        };
+    }
+}

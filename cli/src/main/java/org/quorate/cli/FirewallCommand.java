@@ -1,0 +1,248 @@
+package org.quorate.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.quorate.cli.report.FirewallText;
+import org.quorate.config.audit.ConfigurationAudit;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.management.Refusal;
+import org.quorate.management.firewall.AllowList;
+import org.quorate.management.firewall.Dialect;
+import org.quorate.management.firewall.LoadedRules;
+import org.quorate.management.firewall.PacketFilter;
+import org.quorate.management.firewall.Trial;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate firewall}. */
+@Command(
+        name = "firewall",
+        description =
+                "Print rules that let only the cluster's addresses reach the ring's ports; load, check or remove them.",
+        footer = {
+            "",
+            "The rules shut out a node that joins: before 'pvecm add', apply them on every node with --allow and its addresses."
+        })
+final class FirewallCommand implements Callable<Integer> {
+    private static final int MAX_SECONDS = 3600;
+
+    /** At most one of them. */
+    static final class Act {
+        @Option(
+                names = "--apply",
+                description = "Load the rules. The former ones come back unless these are confirmed in time.")
+        private boolean apply;
+
+        @Option(names = "--confirm", description = "Keep the rules that --apply has loaded.")
+        private boolean confirm;
+
+        @Option(
+                names = "--check",
+                description =
+                        "Exit status 0 the loaded rules are those needed now and all links are up, 100 not so, 1 or 124 unknown.")
+        private boolean check;
+
+        @Option(names = "--remove", description = "Take this command's rules away.")
+        private boolean remove;
+    }
+
+    @ArgGroup
+    private Act act = new Act();
+
+    @Option(
+            names = "--format",
+            paramLabel = "FILTER",
+            description = "nftables, iptables or ebtables. Default: the one that has our rules, else nftables.")
+    private @Nullable String format;
+
+    @Mixin
+    private final FirewallScope scope = new FirewallScope();
+
+    @Option(
+            names = "--revert-after",
+            paramLabel = "SECONDS",
+            description = "How long --apply waits for the confirmation, 1 to 3600 (default ${DEFAULT-VALUE}).")
+    private int seconds = 60;
+
+    @Option(names = "--yes", description = "Do not ask. After --apply, --confirm is still needed.")
+    private boolean yes;
+
+    @Option(names = "--dry-run", description = "Say what --apply or --remove would do.")
+    private boolean dryRun;
+
+    @Option(names = "--json", description = "One JSON object instead of the rules, or of what --check says.")
+    private boolean json;
+
+    @Mixin
+    private final Target target = new Target();
+
+    @Override
+    public Integer call() throws CommandFailure {
+        if ((json && (act.apply || act.confirm || act.remove)) || (dryRun && act.confirm)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--json is for the rules and for --check; --dry-run is for --apply and --remove");
+        }
+        if (seconds < 1 || seconds > MAX_SECONDS) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--revert-after must be 1 to " + MAX_SECONDS + " seconds, not " + seconds);
+        }
+        try {
+            if (act.check) {
+                return check();
+            }
+            if (act.apply) {
+                apply();
+            } else if (act.confirm) {
+                requireRoot();
+                FirewallTrial.confirm(
+                        Trial.pending()
+                                .orElseThrow(
+                                        () -> new Refusal(
+                                                "no rules are on trial: they are confirmed already, or were taken back; 'quorate firewall --check' shows what is loaded")));
+            } else if (act.remove) {
+                remove();
+            } else {
+                AllowList rules = scope.allowList(scope.clusters());
+                System.out.print(json ? FirewallText.json(named(), rules) + '\n' : FirewallText.script(named(), rules));
+            }
+            return ExitCode.OK;
+        } catch (IOException failed) {
+            throw new CommandFailure(Refusal.of(failed).text());
+        }
+    }
+
+    private Dialect named() throws CommandFailure {
+        String name = Objects.requireNonNullElse(format, "nftables");
+        return Dialect.ALL.stream()
+                .filter(dialect -> dialect.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.USAGE,
+                        "--format takes nftables, iptables or ebtables, not '" + Words.printable(name) + "'"));
+    }
+
+    private static List<PacketFilter> inUse() throws IOException {
+        return PacketFilter.inUse(line -> System.err.println("quorate: " + line));
+    }
+
+    private PacketFilter chosen(List<PacketFilter> inUse) throws CommandFailure {
+        return format == null && !inUse.isEmpty() ? inUse.getFirst() : new PacketFilter(named());
+    }
+
+    private static List<String> others(List<PacketFilter> inUse, PacketFilter chosen) {
+        return inUse.stream()
+                .filter(filter -> !filter.equals(chosen))
+                .map(filter -> filter.dialect().name())
+                .map(name ->
+                        name + " has rules of this command, too: take them away by '--remove --format " + name + "'")
+                .toList();
+    }
+
+    private void apply() throws CommandFailure, IOException {
+        List<ConfigurationAudit> clusters = scope.clusters();
+        AllowList rules = scope.allowList(clusters);
+        if (dryRun) {
+            new FirewallTrial(chosen(isRoot() ? inUse() : List.of()), rules, seconds).tellPlan();
+            return;
+        }
+        requireConsent();
+        requireRoot();
+        List<PacketFilter> inUse = inUse();
+        PacketFilter filter = chosen(inUse);
+        if (!others(inUse, filter).isEmpty()) {
+            throw new CommandFailure(others(inUse, filter).getFirst());
+        }
+        FirewallTrial trial = new FirewallTrial(filter, rules, seconds);
+        trial.tellPlan();
+        filter.loaded()
+                .ifPresent(loaded -> loaded.allowList()
+                        .differencesTo(rules)
+                        .forEach(difference -> System.out.println("So far " + difference + '.')));
+        trial.run(
+                scope.guardsRing() ? target : null,
+                RingReach.noticeTime(clusters.getFirst().cluster()),
+                !yes);
+    }
+
+    private int check() throws CommandFailure, IOException {
+        AllowList rules = scope.allowList(scope.clusters());
+        requireRoot();
+        List<PacketFilter> inUse = inUse();
+        PacketFilter filter = chosen(inUse);
+        LoadedRules loaded = filter.loaded().orElse(null);
+        List<String> differences = new ArrayList<>(
+                loaded == null
+                        ? List.of("no rules are loaded")
+                        : loaded.allowList().differencesTo(rules));
+        differences.addAll(loaded == null ? List.of() : loaded.oddities());
+        differences.addAll(others(inUse, filter));
+        List<String> down = null;
+        CommandFailure unknown = null;
+        try {
+            down = scope.guardsRing() ? RingReach.down(target) : null;
+        } catch (CommandFailure failed) {
+            unknown = failed;
+        }
+        FirewallText.State state = new FirewallText.State(
+                filter.dialect(),
+                loaded != null,
+                differences,
+                Trial.pending().map(FirewallTrial::secondsLeft).orElse(null),
+                down);
+        System.out.print(json ? state.json() + '\n' : state.text());
+        if (unknown != null && differences.isEmpty()) {
+            throw new CommandFailure(unknown.exitCode(), "links: " + unknown.getMessage());
+        }
+        return differences.isEmpty() && (down == null || down.isEmpty()) ? ExitCode.OK : ExitCode.DEGRADED;
+    }
+
+    /** Without asking: it shuts nobody out, and is what one types when the ring is cut. */
+    private void remove() throws CommandFailure, IOException {
+        Dialect named = named();
+        requireRoot();
+        List<PacketFilter> filters = inUse().stream()
+                .filter(filter -> format == null || filter.dialect().equals(named))
+                .toList();
+        for (PacketFilter filter : filters) {
+            Trial trial = Trial.pending()
+                    .filter(open -> open.dialect().equals(filter.dialect()))
+                    .orElse(null);
+            if (!dryRun) {
+                // else the switch would bring earlier rules back
+                boolean _ = trial != null && trial.confirm();
+                filter.remove();
+            }
+            System.out.println(
+                    "The rules of " + filter.dialect().name() + (dryRun ? " would be" : " are") + " removed.");
+        }
+        if (filters.isEmpty()) {
+            System.out.println("No rules of this command are loaded.");
+        }
+    }
+
+    private void requireConsent() throws CommandFailure {
+        if (!yes && !(Repetition.isTerminal(0) && Repetition.isTerminal())) {
+            throw new CommandFailure(
+                    ExitCode.NEEDS_CONSENT,
+                    "there is no terminal to ask on: see what --apply does by --dry-run, then add --yes");
+        }
+    }
+
+    private static boolean isRoot() throws IOException {
+        return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+    }
+
+    private static void requireRoot() throws CommandFailure, IOException {
+        if (!isRoot()) {
+            throw new CommandFailure("only root may look at the packet filter, or change it");
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package org.quorate.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.config.audit.ConfigurationAudit;
+import org.quorate.config.audit.Problem;
+import org.quorate.config.audit.Rehearsal;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.management.Subnet;
+import org.quorate.management.firewall.AllowList;
+import org.quorate.management.firewall.Port;
+import org.quorate.runtime.host.LocalMachine;
+import picocli.CommandLine.Option;
+
+/** Options of {@code quorate firewall} that say which ports are guarded, and for whom. */
+final class FirewallScope {
+    private static final List<String> SERVICES = List.of("ring", "api", "qnetd");
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The cluster's corosync.conf (default " + ConfigCommand.USUAL_FILE
+                    + "). On a qnetd server once for each cluster.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = "--guard",
+            split = ",",
+            paramLabel = "SERVICE",
+            description =
+                    "ring (default): the links' UDP ports; api: TCP port 8006; qnetd: the quorum server's TCP port, on that server.")
+    private List<String> services = new ArrayList<>();
+
+    @Option(
+            names = "--allow",
+            paramLabel = "[SERVICE=]ADDRESS[/BITS]",
+            description =
+                    "Let this in as well: a node that is about to join, or the administrators' network at the api.")
+    private List<String> allowed = new ArrayList<>();
+
+    boolean guardsRing() {
+        return guarded().contains("ring");
+    }
+
+    private List<String> guarded() {
+        return services.isEmpty() ? List.of("ring") : services;
+    }
+
+    /** The configurations, without errors and with all addresses. */
+    List<ConfigurationAudit> clusters() throws CommandFailure {
+        List<ConfigurationAudit> clusters = new ArrayList<>();
+        for (String file : files.isEmpty() ? List.of(ConfigCommand.USUAL_FILE) : files) {
+            ConfigurationAudit audit = ConfigurationAudit.anywhere(file, new LocalMachine(null, null), Rehearsal.NONE);
+            if (!audit.errors().isEmpty()) {
+                Problem first = audit.errors().getFirst();
+                throw new CommandFailure(
+                        Words.printable(first.place() + ": " + first.what())
+                                + "\nThe rules are made of a valid corosync.conf: name one by --config, or see 'quorate config check'");
+            }
+            if (!audit.unresolvedNames().isEmpty()) {
+                throw new CommandFailure(
+                        Words.printable(file + ": no address here for " + Words.all(audit.unresolvedNames()))
+                                + ", which the rules would shut out; correct /etc/hosts");
+            }
+            clusters.add(audit);
+        }
+        return clusters;
+    }
+
+    AllowList allowList(List<ConfigurationAudit> clusters) throws CommandFailure {
+        AllowList rules = new AllowList();
+        for (String service : guarded()) {
+            List<Subnet> more = allowedAt(service);
+            for (ConfigurationAudit audit : clusters) {
+                List<Subnet> all = Stream.concat(AllowList.addressesOf(audit.cluster()).stream(), more.stream())
+                        .toList();
+                switch (service) {
+                    case "ring" -> rules.guardRing(audit.cluster(), more);
+                    case "api" -> rules.guard(Port.API, all);
+                    case "qnetd" -> rules.guard(serverPort(audit), all);
+                    default ->
+                        throw new CommandFailure(
+                                ExitCode.USAGE,
+                                "--guard takes " + Words.all(SERVICES) + ", not '" + Words.printable(service) + "'");
+                }
+            }
+        }
+        return rules;
+    }
+
+    private static Port serverPort(ConfigurationAudit audit) throws CommandFailure {
+        String port = audit.text("quorum.device.net.port");
+        if (port.isEmpty()) {
+            return Port.tcp(5403);
+        }
+        if (!port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > 0xFFFF) {
+            throw new CommandFailure("quorum.device.net.port must be 1 to 65535, not '" + Words.printable(port) + "'");
+        }
+        return Port.tcp(Integer.parseInt(port));
+    }
+
+    private List<Subnet> allowedAt(String service) throws CommandFailure {
+        List<Subnet> subnets = new ArrayList<>();
+        for (String word : allowed) {
+            int equals = word.indexOf('=');
+            String named = equals < 0 ? service : word.substring(0, equals);
+            Subnet subnet = Subnet.parseOrAddress(word.substring(equals + 1));
+            if (subnet == null || !guarded().contains(named)) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        "--allow takes a numeric address or a network of /8 or smaller, behind a service of --guard if it is for that alone; not '"
+                                + Words.printable(word) + "'");
+            }
+            if (named.equals(service)) {
+                subnets.add(subnet);
+            }
+        }
+        return subnets;
+    }
+}

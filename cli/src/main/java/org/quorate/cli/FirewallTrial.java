@@ -1,0 +1,154 @@
+package org.quorate.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.Words;
+import org.quorate.management.Subnet;
+import org.quorate.management.firewall.AllowList;
+import org.quorate.management.firewall.PacketFilter;
+import org.quorate.management.firewall.Port;
+import org.quorate.management.firewall.Trial;
+import org.quorate.management.host.Waiting;
+
+/** {@code quorate firewall --apply}: tells what will happen, loads the rules behind the dead man's switch, watches the links, and asks. */
+final class FirewallTrial {
+    private static final String AFTERWARDS = """
+            A reboot loses them. To make them last, run 'systemctl edit corosync' and write, with your options:
+                [Service]
+                ExecStartPre=-+/bin/sh -c 'quorate firewall%s | %s'
+            They shut out a node that joins: before 'pvecm add', apply them on every node with --allow and its addresses.""";
+
+    /** A link that has flapped by chance is back within this time. */
+    private static final int GRACE_SECONDS = 5;
+
+    private final PacketFilter filter;
+    private final AllowList rules;
+    private final int seconds;
+    private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+
+    FirewallTrial(PacketFilter filter, AllowList rules, int seconds) {
+        this.filter = filter;
+        this.rules = rules;
+        this.seconds = seconds;
+    }
+
+    void tellPlan() {
+        System.out.println("With " + filter.dialect().name() + ", this machine will let in");
+        for (Port port : rules.ports()) {
+            System.out.println("  at " + port + " only "
+                    + Words.all(rules.sources(port).stream().map(Subnet::text).toList()));
+        }
+        System.out.println("Other traffic is left alone. The former rules come back after " + seconds
+                + " s unless the new ones are confirmed;" + " 'quorate firewall --remove' takes them away later.");
+    }
+
+    /**
+     * @param ring the daemon whose links are watched; {@code null} if the rules are not for a ring
+     * @param asks whether there is somebody at a terminal
+     */
+    void run(@Nullable Target ring, Duration noticeTime, boolean asks) throws IOException, CommandFailure {
+        if (asks && !isYes("Load these rules (yes/no)? ", () -> true)) {
+            throw new CommandFailure("nothing was changed");
+        }
+        List<String> downBefore = ring == null ? null : downIfKnown(ring);
+        Trial trial = Trial.begin(filter, rules, seconds);
+        System.out.println("The rules are loaded.");
+        if (ring != null && downBefore != null) {
+            watch(ring, downBefore, noticeTime, trial);
+        }
+        if (!asks) {
+            if (!trial.isOpen()) {
+                throw new CommandFailure(
+                        "the time is over, and the former rules are back; give --revert-after more seconds");
+            }
+            System.out.println("Keep them by 'quorate firewall --confirm' within " + secondsLeft(trial) + " s.");
+        } else if (isYes("Keep them (yes/no, within " + secondsLeft(trial) + " s)? ", trial::isOpen)) {
+            confirm(trial);
+        } else {
+            throw new CommandFailure(
+                    trial.takeBack()
+                            ? "the former rules are back"
+                            : "the trial was ended meanwhile; 'quorate firewall --check' shows what is loaded");
+        }
+    }
+
+    static void confirm(Trial trial) throws IOException, CommandFailure {
+        if (!trial.confirm()) {
+            throw new CommandFailure("too late: the former rules are back");
+        }
+        String name = trial.dialect().name();
+        System.out.println("The rules stay.");
+        System.out.println(AFTERWARDS.formatted(
+                name.equals("nftables") ? "" : " --format " + name,
+                String.join(" ", trial.dialect().interpreter())));
+    }
+
+    static long secondsLeft(Trial trial) {
+        return Math.max(0, Duration.between(Instant.now(), trial.end()).toSeconds());
+    }
+
+    private static @Nullable List<String> downIfKnown(Target ring) {
+        try {
+            return RingReach.down(ring);
+        } catch (CommandFailure unknown) {
+            System.err.println("quorate: the links are not watched: " + unknown.getMessage());
+            return null;
+        }
+    }
+
+    /** Where the operator's session is not affected, only this notices rules that cut the ring. */
+    private static void watch(Target ring, List<String> downBefore, Duration noticeTime, Trial trial)
+            throws IOException, CommandFailure {
+        Instant shows = Instant.now().plus(noticeTime);
+        if (shows.plusSeconds(GRACE_SECONDS).isAfter(trial.end())) {
+            System.err.println("quorate: the links are not watched: a cut one shows only after "
+                    + Words.duration(noticeTime.toMillis()) + ", too late for this trial");
+            return;
+        }
+        System.out.println("Watching the links for " + Words.duration(noticeTime.toMillis()) + ".");
+        Waiting.pause(noticeTime);
+        List<String> lost = new ArrayList<>();
+        boolean holds = Waiting.upTo(GRACE_SECONDS, () -> {
+            lost.clear();
+            try {
+                RingReach.down(ring).stream()
+                        .filter(link -> !downBefore.contains(link))
+                        .forEach(link -> lost.add(link + " went down"));
+            } catch (CommandFailure unknown) {
+                lost.add(String.valueOf(unknown.getMessage()));
+            }
+            return lost.isEmpty();
+        });
+        if (!holds) {
+            boolean _ = trial.takeBack();
+            throw new CommandFailure(
+                    Words.all(lost) + ", so the former rules are back. Is the file the one that the ring runs with?");
+        }
+        System.out.println("No link went down.");
+    }
+
+    /** Waits for the answer only as long as it is of use. */
+    private boolean isYes(String question, BooleanSupplier isOfUse) throws IOException {
+        System.out.print(question);
+        System.out.flush();
+        FutureTask<Boolean> answer = new FutureTask<>(
+                () -> "yes".equalsIgnoreCase(String.valueOf(input.readLine()).strip()));
+        Thread.ofPlatform().daemon().start(answer);
+        boolean _ = Waiting.upTo(Integer.MAX_VALUE, () -> answer.isDone() || !isOfUse.getAsBoolean());
+        if (!answer.isDone()) {
+            System.out.println();
+        }
+        return answer.state() == Future.State.SUCCESS && answer.resultNow();
+    }
+}

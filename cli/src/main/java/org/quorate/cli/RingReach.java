@@ -1,0 +1,59 @@
+package org.quorate.cli;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.config.ClusterConfiguration;
+import org.quorate.config.Transport;
+import org.quorate.config.key.TotemKeys;
+import org.quorate.daemon.control.ClusterAccess;
+import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.daemon.control.LinkStatus;
+import org.quorate.daemon.control.QuorumStatus;
+import org.quorate.diagnosis.fact.Words;
+
+/** Whether this node reaches the others: link by link with knet, else by the ring's members, as only knet has heartbeats. */
+final class RingReach {
+    private static final Duration BUDGET = Duration.ofSeconds(5);
+
+    private RingReach() {}
+
+    /** What does not work, such as {@code link 0 to pve2 (node 2)}. */
+    static List<String> down(Target target) throws CommandFailure {
+        try (ClusterAccess access = target.connect(BUDGET)) {
+            LinkStatus status = access.linkStatus();
+            boolean isKnet = status.transport().equals("knet");
+            List<Integer> members = isKnet
+                    ? List.of()
+                    : access.quorumStatus().members().stream()
+                            .map(QuorumStatus.Member::nodeId)
+                            .toList();
+            List<String> down = new ArrayList<>();
+            for (LinkStatus.Node node : status.nodes()) {
+                String id = "node " + Integer.toUnsignedString(node.nodeId());
+                String title = node.name() == null ? id : Words.printable(node.name()) + " (" + id + ')';
+                node.links().stream()
+                        .filter(link -> node.nodeId() != status.localNodeId() && link.enabled())
+                        .filter(link -> isKnet ? !link.connected() : !members.contains(node.nodeId()))
+                        .forEach(link -> down.add("link " + link.number() + " to " + title));
+            }
+            return down;
+        } catch (ClusterAccessException failed) {
+            throw Target.unknown(failed);
+        }
+    }
+
+    /** Until a link that has just been cut shows as down. */
+    static Duration noticeTime(ClusterConfiguration cluster) {
+        if (cluster.transport() != Transport.KNET) {
+            return Duration.ofMillis(1000L
+                    + cluster.totem().get(TotemKeys.TOKEN_MS)
+                    + cluster.totem().get(TotemKeys.CONSENSUS_MS));
+        }
+        return Duration.ofMillis(1000
+                + cluster.knet().links().stream()
+                        .mapToLong(link -> (long) link.pingTimeoutMs() + link.pingIntervalMs())
+                        .max()
+                        .orElse(0));
+    }
+}

@@ -1,0 +1,96 @@
+package org.quorate.cli.report;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.advice.Measurements;
+import org.quorate.diagnosis.advice.TimeoutAdvice;
+import org.quorate.diagnosis.fact.Timeouts;
+import org.quorate.diagnosis.fact.Words;
+
+/** What {@code quorate config advise} prints. */
+public final class AdviceText {
+    private AdviceText() {}
+
+    public static String text(TimeoutAdvice advice) {
+        Measurements measured = advice.measured();
+        Measurements.Peak trip = measured.roundTrip();
+        Measurements.Peak stall = measured.stall();
+        List<String> lines = new ArrayList<>();
+        lines.add("Nodes:       " + advice.now().nodes()
+                + (measured.silent().isEmpty() ? "" : "; no figures from " + Words.all(measured.silent())));
+        lines.add("Round trip:  "
+                + (trip == null
+                        ? "could not be measured"
+                        : Words.micros(trip.amount()) + " at the longest, on " + trip.where()));
+        lines.add("Stalls:      "
+                + (stall == null ? "none known" : stall.amount() + " ms at the longest, on " + stall.where() + ',')
+                + " in the last " + Measurements.STALLS_WITHIN.toDays() + " days");
+        lines.add("Watchdog:    " + (measured.hasWatchdog() ? "in use; it allows" : "none found; Proxmox's would allow")
+                + " a failover of " + seconds(Timeouts.WATCHDOG_LIMIT_MS));
+        lines.add("Now:         " + price(advice.now()));
+        if (trip != null) {
+            lines.add("At least:    " + price(advice.shortest()));
+        }
+        if (!advice.advised().equals(advice.now())) {
+            lines.add("Advised:     " + price(advice.advised()));
+        }
+        lines.add("");
+        lines.add(
+                switch (advice.verdict()) {
+                    case FITS -> "The timeouts fit; nothing needs to be changed.";
+                    case TOO_SHORT -> "The timeouts are too short: a healthy node may be given up.";
+                    case TOO_LONG ->
+                        "The timeouts are too long: when one node fails, the watchdog may reset the others.";
+                    case NONE_FITS ->
+                        "No timeout bears this and stays within the watchdog's limit. Mend the cause; 'quorate doctor' looks for it.";
+                    case UNKNOWN ->
+                        "No round trip could be measured, so it is not known whether the timeouts fit. Ask again while the nodes run.";
+                });
+        if (!advice.lines().isEmpty()) {
+            lines.add("Write in the section totem of corosync.conf, and reload:");
+            advice.lines().forEach(line -> lines.add("    " + line));
+        }
+        return lines.stream().map(line -> Words.printable(line) + '\n').collect(Collectors.joining());
+    }
+
+    private static String price(Timeouts timeouts) {
+        return "token " + timeouts.tokenMs() + " ms, consensus " + timeouts.consensusMs()
+                + " ms: a silent node holds the cluster up for " + seconds(timeouts.failoverMs());
+    }
+
+    private static String seconds(long ms) {
+        return String.format(Locale.ROOT, "%.1f s", ms / 1000.0);
+    }
+
+    /** One document, {@code quorate.config-advice}. */
+    public static String json(TimeoutAdvice advice) {
+        Measurements measured = advice.measured();
+        ObjectNode json = JsonDocument.begin("quorate.config-advice")
+                .put("verdict", advice.verdict().name().toLowerCase(Locale.ROOT))
+                .put("nodes", advice.now().nodes())
+                .put("round_trip_us", amount(measured.roundTrip()))
+                .put("stall_ms", amount(measured.stall()))
+                .put("watchdog", measured.hasWatchdog())
+                .put("watchdog_limit_ms", Timeouts.WATCHDOG_LIMIT_MS)
+                .put("needed_token_ms", advice.neededTokenMs());
+        measured.silent().forEach(json.putArray("silent")::add);
+        put(json.putObject("now"), advice.now());
+        put(json.putObject("advised"), advice.advised());
+        advice.lines().forEach(json.putArray("lines")::add);
+        return json.toString();
+    }
+
+    private static @Nullable Long amount(Measurements.@Nullable Peak peak) {
+        return peak == null ? null : peak.amount();
+    }
+
+    private static void put(ObjectNode json, Timeouts timeouts) {
+        json.put("token_ms", timeouts.tokenMs())
+                .put("consensus_ms", timeouts.consensusMs())
+                .put("failover_ms", timeouts.failoverMs());
+    }
+}

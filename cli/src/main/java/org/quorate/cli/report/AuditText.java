@@ -1,0 +1,77 @@
+package org.quorate.cli.report;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.quorate.config.audit.ConfigurationAudit;
+import org.quorate.config.audit.Problem;
+import org.quorate.diagnosis.fact.Words;
+
+/** What {@code quorate config check} prints. */
+public record AuditText(String file, ConfigurationAudit audit, boolean anyMachine) {
+    public String text() {
+        List<String> lines = new ArrayList<>();
+        for (Problem problem : audit.problems()) {
+            String kind = switch (problem.kind()) {
+                case ERROR -> "error";
+                case MACHINE_ERROR -> "error on this machine";
+                case WARNING -> "warning";
+            };
+            lines.add(problem.place() + ": " + kind + ": " + problem.what());
+            lines.add("    " + problem.remedy() + '.');
+        }
+        unchecked().forEach(what -> lines.add("Not checked: " + what + '.'));
+        lines.add(summary());
+        return lines.stream().map(line -> Words.printable(line) + '\n').collect(Collectors.joining());
+    }
+
+    private String summary() {
+        int errors = audit.errors().size();
+        String counts = Words.count(errors, "error") + ", "
+                + Words.count(audit.problems().size() - errors, "warning") + ": ";
+        if (errors == 0) {
+            return counts + (anyMachine ? "a listed node" : "this node") + " would start with this file.";
+        }
+        boolean isOfFile = audit.errors().getFirst().kind() == Problem.Kind.ERROR;
+        return counts
+                + (isOfFile
+                        ? "no node would start with this file."
+                        : "the file is valid, but no node would start with it on this machine.");
+    }
+
+    private List<String> unchecked() {
+        List<String> all = new ArrayList<>();
+        if (anyMachine) {
+            all.add("what depends on the machine: its place in the node list, the key file, directories, users");
+            audit.unresolvedNames()
+                    .forEach(name -> all.add("the address of " + name + ", which does not resolve here"));
+        }
+        audit.closedPaths().forEach(path -> all.add(path + ", which this user may not look at"));
+        if (!audit.isComplete()) {
+            all.add("what the reader would say after the errors above");
+        }
+        return all;
+    }
+
+    /** One document, {@code quorate.config-check}. */
+    public String json() {
+        ObjectNode json = JsonDocument.begin("quorate.config-check")
+                .put("file", file)
+                .put("starts", audit.errors().isEmpty());
+        ArrayNode problems = json.putArray("problems");
+        for (Problem problem : audit.problems()) {
+            problems.addObject()
+                    .put("kind", problem.kind().name().toLowerCase(Locale.ROOT))
+                    .put("file", problem.file())
+                    .put("line", problem.line() == 0 ? null : Integer.valueOf(problem.line()))
+                    .put("key", problem.key().isEmpty() ? null : problem.key())
+                    .put("what", problem.what())
+                    .put("remedy", problem.remedy());
+        }
+        unchecked().forEach(json.putArray("unchecked")::add);
+        return json.toString();
+    }
+}

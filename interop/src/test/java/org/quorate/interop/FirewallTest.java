@@ -1,0 +1,70 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.interop.Kind.QUORATE;
+import static org.quorate.interop.Kind.REAL;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code quorate firewall} with the kernel's filter, in the namespace of node 2. Node 3 is not listed, and plays the stranger. */
+class FirewallTest extends InteropTest {
+    private static final Duration CHANGE = Duration.ofSeconds(60);
+
+    @Test
+    void aStrangerIsShutOutTheRingStaysAndTheSwitchTakesRulesBack() {
+        RingSettings settings = RingSettings.quick().with("token", "3000").withHeartbeats(200, 1000);
+        try (Cluster cluster = Cluster.of("firewall", settings, REAL, QUORATE, REAL)) {
+            cluster.list(List.of(1, 2), settings);
+            ClusterNode guarded = cluster.node(2);
+            ClusterNode stranger = cluster.node(3);
+            cluster.node(1).start();
+            guarded.start();
+            cluster.awaitRing(CHANGE, 1, 2);
+
+            assertThat(firewall(guarded, "--apply").exit())
+                    .as("without a terminal")
+                    .isEqualTo(103);
+            assertThat(rules(guarded)).isEmpty();
+            assertThat(firewall(guarded, "--apply --yes --revert-after 600").stdout())
+                    .contains("No link went down");
+            assertThat(firewall(guarded, "--confirm").stdout()).contains("The rules stay");
+
+            assertThat(rules(guarded)).contains("counter packets 0 ");
+            Deadline.in(CHANGE).await("the stranger's datagram is dropped", () -> {
+                stranger.namespace()
+                        .command("bash", "-c", "echo hello >/dev/udp/" + guarded.address() + "/5405")
+                        .output();
+                return !rules(guarded).contains("counter packets 0 ");
+            });
+            cluster.awaitRing(CHANGE, 1, 2);
+
+            // the command has ended when the time is over, or has noticed that it was
+            assertThat(firewall(guarded, "--apply --yes --revert-after 1 --allow " + stranger.address())
+                            .stdout())
+                    .contains("The rules are loaded");
+            Deadline.in(CHANGE)
+                    .await("the former rules are back", () -> !rules(guarded).contains(stranger.address()));
+            Deadline.in(CHANGE)
+                    .await(
+                            "rules and links are as needed",
+                            () -> firewall(guarded, "--check").succeeded());
+
+            assertThat(firewall(guarded, "--remove").succeeded()).isTrue();
+            assertThat(rules(guarded)).isEmpty();
+        }
+    }
+
+    private static Command.Outcome firewall(ClusterNode node, String options) {
+        List<String> words = new ArrayList<>(JavaCommand.of(
+                "org.quorate.cli.Main", "firewall", "--config", node.config().toString()));
+        words.addAll(List.of(options.split(" ", -1)));
+        return new Command(node.beside(words)).run((int) CHANGE.toSeconds());
+    }
+
+    private static String rules(ClusterNode node) {
+        return node.namespace().command("nft", "list", "ruleset").output();
+    }
+}
