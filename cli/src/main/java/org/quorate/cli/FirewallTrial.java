@@ -23,12 +23,6 @@ import org.quorate.management.host.Waiting;
 
 /** {@code quorate firewall --apply}: tells what will happen, loads the rules behind the dead man's switch, watches the links, and asks. */
 final class FirewallTrial {
-    private static final String AFTERWARDS = """
-            A reboot loses them. To make them last, run 'systemctl edit corosync' and write, with your options:
-                [Service]
-                ExecStartPre=-+/bin/sh -c 'quorate firewall%s | %s'
-            They shut out a node that joins: before 'pvecm add', apply them on every node with --allow and its addresses.""";
-
     /** A link that has flapped by chance is back within this time. */
     private static final int GRACE_SECONDS = 5;
 
@@ -89,9 +83,13 @@ final class FirewallTrial {
         }
         String name = trial.dialect().name();
         System.out.println("The rules stay.");
-        System.out.println(AFTERWARDS.formatted(
-                name.equals("nftables") ? "" : " --format " + name,
-                String.join(" ", trial.dialect().interpreter())));
+        System.out.println("""
+                A reboot loses them. To make them last, run 'systemctl edit corosync' and write, with your options:
+                    [Service]
+                    ExecStartPre=-+/bin/sh -c 'quorate firewall%s | %s'
+                They shut out a node that joins: before 'pvecm add', apply them on every node with --allow and its addresses.""".formatted(
+                        name.equals("nftables") ? "" : " --format " + name,
+                        String.join(" ", trial.dialect().interpreter())));
     }
 
     static long secondsLeft(Trial trial) {

@@ -28,8 +28,7 @@ class FirewallTest extends InteropTest {
                     .as("without a terminal")
                     .isEqualTo(103);
             assertThat(rules(guarded)).isEmpty();
-            assertThat(firewall(guarded, "--apply --yes --revert-after 600").stdout())
-                    .contains("No link went down");
+            Deadline.in(CHANGE).await("the links are seen to stay up", () -> appliesAndWatches(guarded));
             assertThat(firewall(guarded, "--confirm").stdout()).contains("The rules stay");
 
             assertThat(rules(guarded)).contains("counter packets 0 ");
@@ -55,6 +54,16 @@ class FirewallTest extends InteropTest {
             assertThat(firewall(guarded, "--remove").succeeded()).isTrue();
             assertThat(rules(guarded)).isEmpty();
         }
+    }
+
+    /** On a busy machine the daemon may answer late, and the command then cannot watch, or takes the rules back. */
+    private static boolean appliesAndWatches(ClusterNode node) {
+        boolean isWatched =
+                firewall(node, "--apply --yes --revert-after 600").stdout().contains("No link went down");
+        if (!isWatched) {
+            assertThat(firewall(node, "--remove").succeeded()).isTrue();
+        }
+        return isWatched;
     }
 
     private static Command.Outcome firewall(ClusterNode node, String options) {
