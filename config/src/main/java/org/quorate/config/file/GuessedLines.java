@@ -40,6 +40,10 @@ final class GuessedLines {
             guess.flaw(1, "The file begins with a byte order mark", "Save it as UTF-8 without one");
             text = text.substring(BYTE_ORDER_MARK.length());
         }
+        if (text.contains("\r") && !text.contains("\n")) {
+            guess.flaw(1, "Lines end with a carriage return alone", "Save the file with Unix line ends");
+            text = text.replace('\r', '\n');
+        }
         int number = 0;
         for (String raw : text.split("(?<=\n)", -1)) {
             guess.take(++number, raw);

@@ -127,7 +127,11 @@ final class ConfigurationAuditTest {
     }
 
     @Test
-    void aByteOrderMarkIsNamed() {
+    void whatAnEditorHasDoneIsNamed() {
+        assertThat(told(audit(Samples.GOOD.replace('\n', '\r'))))
+                .singleElement()
+                .asString()
+                .contains("carriage return");
         assertThat(told(audit('\uFEFF' + Samples.GOOD)))
                 .singleElement()
                 .asString()
