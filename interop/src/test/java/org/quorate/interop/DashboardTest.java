@@ -3,6 +3,7 @@ package org.quorate.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ class DashboardTest {
 
     private int serve() throws IOException {
         servers.add(new PlainServer(
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 _ -> facts(),
                 () -> facts().own().facts()));
         return servers.getLast().address().getPort();
@@ -101,9 +102,11 @@ class DashboardTest {
         browser.await("#links[data-level=failure]", "Links 0 and 1 to pve3 are down");
         browser.await("#changed", "went on without pve3");
         browser.await("#next[data-level=warning]", "One more node lost means no quorum");
-        browser.await("[data-node='2']", "/etc/pve does not answer");
+        browser.await("[data-node='2']", "the file system of pve2");
         browser.await("#matrix [data-level=warning]", "24% lost");
         browser.await("[data-code] .command", "corosync");
+        browser.click("[data-code] [data-copy]");
+        assertThat(browser.evaluate("getSelection().toString()").asText()).isEqualTo(browser.text("[data-code] code"));
         assertFitsEachScreen("broken");
     }
 
@@ -140,7 +143,7 @@ class DashboardTest {
                 "votes",
                 "files",
                 "log")) {
-            assertThat(browser.text('#' + id)).as(id).contains(HOSTILE);
+            browser.await('#' + id, HOSTILE);
         }
         assertFitsEachScreen("hostile");
         assertThat(browser.evaluate("document.querySelectorAll('main img, main script').length + (window.hacked ?? 0)")

@@ -179,6 +179,18 @@ class ThreeMachinesTest extends MachineStory {
                         + login.get("CSRFPreventionToken").asText() + "'"))
                 .contains("\"votes\":\"type check")
                 .endsWith("400");
+        String act = curl + "/quorate/acts/link -w '%{http_code}' -d verb=remove -d link=1";
+        assertThat(two.output(act)).endsWith("401");
+        assertThat(two.output(act + cookie)).contains("csrf").endsWith("401");
+        assertThat(two.output(act + cookie + " -H 'CSRFPreventionToken: "
+                        + login.get("CSRFPreventionToken").asText() + "'"))
+                .contains("\"undo\":\"pvecm address add 1 pvhp1=10.77.1.1 ", "\"seal\":");
+        one.output("mkdir -p /etc/quorate && touch /etc/quorate/dashboard-needs-login");
+        String events = "curl -skI https://10.77.0.1:8006/events";
+        assertThat(two.output(events)).startsWith("HTTP/1.1 401");
+        assertThat(two.output(events + cookie)).startsWith("HTTP/1.1 200");
+        assertThat(two.output(curl + "/quorate/facts")).contains("\"pvhp1\"");
+        one.output("rm /etc/quorate/dashboard-needs-login");
         assertThat(two.output(curl + "/quorate/corosync-conf -w '%{http_code}' -d word=a -d proof=b"))
                 .endsWith("401");
         assertThat(two.output(curl + "/cluster/status" + cookie)).contains("\"nodes\":3,\"quorate\":1", "node/pvhp3");
@@ -203,6 +215,11 @@ class ThreeMachinesTest extends MachineStory {
     @Order(8)
     void rootIsNotLockedOutWithoutTheFileSystem() {
         three.output("systemctl stop pve-cluster");
+        assertThat(three.output(
+                        "curl -sk https://10.77.0.3:8006/api2/json/version -b PVEAuthCookie=$(curl -fsk https://10.77.0.3:8006/api2/json/access/ticket"
+                                + " -d username=root@pam --data-urlencode 'password=" + BootedMachine.PASSWORD
+                                + "' | cut -d'\"' -f10)"))
+                .contains("not mounted");
         one.output(
                 "ssh -o BatchMode=yes -o HostKeyAlias=pvhp3 -o UserKnownHostsFile=/etc/pve/nodes/pvhp3/ssh_known_hosts 10.77.0.3 systemctl start pve-cluster");
     }

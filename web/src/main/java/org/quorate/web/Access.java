@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.management.Refusal;
@@ -39,7 +40,7 @@ final class Access {
         Tickets tickets = key.tickets();
         String user = tickets.user(ticket)
                 .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_LOGGED_IN, "permission denied - invalid PVE ticket"));
-        if (!exchange.getRequestMethod().equals("GET")
+        if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())
                 && !Secrets.areEqual(Parameters.header(exchange, HttpsPeer.CSRF_HEADER), tickets.csrfToken(ticket))) {
             throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "Permission denied - invalid csrf token");
         }

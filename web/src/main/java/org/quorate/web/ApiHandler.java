@@ -11,6 +11,7 @@ import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
+import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.HttpsPeer;
@@ -82,6 +83,10 @@ final class ApiHandler implements HttpHandler {
             return act(user, from, path.substring(Acts.PATH.length()), parameters);
         }
         key.requireAnsweringTree();
+        if (!user.equals(ClusterApi.NOBODY)) {
+            // a login outlasts the mount, and the bare directory would pass for a tree with nothing in it
+            EtcPve.requireMount();
+        }
         return api.answer(user, method, path, parameters);
     }
 
@@ -91,6 +96,7 @@ final class ApiHandler implements HttpHandler {
         }
         if (!name.equals(Acts.MAINTENANCE)) {
             key.requireAnsweringTree();
+            EtcPve.requireMount();
         }
         return acts.answer(user + " from " + from, name, parameters);
     }

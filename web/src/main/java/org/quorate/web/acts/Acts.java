@@ -118,7 +118,7 @@ public final class Acts {
                     log.tell(line);
                 }
 
-                /** Only the question that he has seen. */
+                // only the question that he has seen
                 @Override
                 public boolean confirms(String question) {
                     return !plan.question().isEmpty()

@@ -89,15 +89,20 @@ final class LinksQuestion {
 
     /** A node that has the trouble with all others stands for all its pairs. */
     private static List<String> places(LinkMatrix link, State state, List<String> names) {
-        List<Integer> lonely = IntStream.range(0, names.size())
+        List<Integer> all = IntStream.range(0, names.size()).boxed().toList();
+        // one whose engine is away is the trouble itself, and must not make a survivor look like it
+        List<Integer> telling = all.stream()
+                .filter(one -> link.rows().get(one).stream().anyMatch(cell -> isKnown(cell.state())))
+                .toList();
+        List<Integer> lonely = all.stream()
                 .filter(one -> {
-                    List<State> known = IntStream.range(0, names.size())
-                            .mapToObj(other -> link.between(one, other))
-                            .filter(each -> each != State.SELF && each != State.UNKNOWN)
+                    List<State> known = telling.stream()
+                            .map(other -> link.between(one, other))
+                            .filter(LinksQuestion::isKnown)
                             .toList();
-                    return known.size() > 1 && known.stream().allMatch(state::equals);
+                    return known.size() > (telling.contains(one) ? 1 : 0)
+                            && known.stream().allMatch(state::equals);
                 })
-                .boxed()
                 .toList();
         if (lonely.size() == names.size()) {
             return List.of("of all nodes");
@@ -114,6 +119,10 @@ final class LinksQuestion {
             }
         }
         return places;
+    }
+
+    private static boolean isKnown(State state) {
+        return state != State.SELF && state != State.UNKNOWN;
     }
 
     /** Whether two nodes have no link left. */

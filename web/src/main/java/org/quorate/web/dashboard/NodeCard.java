@@ -20,6 +20,7 @@ import org.quorate.diagnosis.finding.Stage;
  * A node with its parts, each of which needs the one before.
  *
  * @param problem what the first part that is not well does; empty if all are
+ * @param cause the doctor's first finding about a node that has failed; may be empty
  * @param step what to do about it
  * @param command for root's shell on the node that shows the page; may be empty
  */
@@ -31,6 +32,7 @@ record NodeCard(
         Level level,
         List<Part> parts,
         String problem,
+        String cause,
         String step,
         String command) {
     /** @param state a word or two */
@@ -80,6 +82,7 @@ record NodeCard(
                 level,
                 parts,
                 first.problem,
+                cause.map(Finding::headline).orElse(""),
                 cause.map(Finding::advice).orElse(first.step),
                 cause.map(Finding::command).orElse(""));
     }

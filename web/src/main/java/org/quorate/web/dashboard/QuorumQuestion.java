@@ -2,6 +2,7 @@ package org.quorate.web.dashboard;
 
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.Answer;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -36,9 +37,7 @@ final class QuorumQuestion {
                     votes(ring) + (untold.isEmpty() ? "" : " Nothing is known of " + Verdict.some(untold) + '.'));
         }
         List<String> rivals = facts.nodes().stream()
-                .filter(node -> node.facts().ring() instanceof Ring other
-                        && other.quorate()
-                        && Collections.disjoint(other.members(), ring.members()))
+                .filter(node -> isRival(node.facts().ring(), ring))
                 .map(node -> node.name())
                 .toList();
         if (!rivals.isEmpty()) {
@@ -50,6 +49,10 @@ final class QuorumQuestion {
         return facts.own().facts().isQuorate()
                 ? new Verdict(Level.OK, "Yes", votes(ring))
                 : new Verdict(Level.WARNING, "Yes, but not on " + facts.own().name(), "The others have " + votes(ring));
+    }
+
+    private static boolean isRival(@Nullable Ring other, Ring main) {
+        return other != null && other.quorate() && Collections.disjoint(other.members(), main.members());
     }
 
     private static String votes(Ring ring) {

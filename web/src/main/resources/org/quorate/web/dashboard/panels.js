@@ -37,7 +37,7 @@ export const nodes = view => view.nodes.length === 0 ? hint('No node list is kno
         html('ol', {}, node.parts.map(part =>
           html('li', {'data-level': part.level}, html('span', {}, part.name), html('b', {}, part.state))))),
       node.problem && html('div', {},
-        html('p', {}, html('b', {}, `${node.name}: ${node.problem}.`), ' ', node.step), command(node.command)))));
+        html('p', {}, html('b', {}, node.cause || `${node.name}: ${node.problem}`, '.'), ' ', node.step), command(node.command)))));
 
 const LINK_LEVELS = {UP: 'ok', SLOW: 'warning', LOSSY: 'warning', DOWN: 'failure', UNKNOWN: 'unknown'};
 

@@ -45,6 +45,13 @@ class FiveAnswersTest {
     }
 
     @Test
+    void theLastNodeIsNotBlamedForItsLinks() {
+        Scene scene = new Scene(3);
+        scene.withoutEngine.addAll(List.of(2L, 3L));
+        assertThat(answers(scene).links().headline()).isEqualTo("Links 0 and 1 to n2 and n3 are down");
+    }
+
+    @Test
     void whatIsNotKnownIsNeverWell() {
         Scene scene = new Scene(3);
         scene.withoutEngine.add(1L);
