@@ -1,12 +1,27 @@
 package org.quorate.cli;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.pvecm.Pvecm;
+import org.quorate.cli.report.DoctorText;
 import org.quorate.cli.tools.CfgTool;
 import org.quorate.cli.tools.CmapCtl;
 import org.quorate.cli.tools.QuorumTool;
 import org.quorate.cli.tools.ToolEnvironment;
+import org.quorate.diagnosis.DiagnosisJson;
+import org.quorate.diagnosis.Doctor;
+import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.gather.Gatherer;
+import org.quorate.diagnosis.gather.MachineSurvey;
+import org.quorate.diagnosis.gather.PracticeSurvey;
+import org.quorate.diagnosis.gather.Site;
+import org.quorate.diagnosis.history.Story;
 
 /**
  * Runs the common commands in one process, for Java to record the archive that they start from. None of them changes anything. Without a
@@ -39,6 +54,7 @@ public final class CommandTraining {
         if (!options.remove("--tools")) {
             commands.addAll(OTHERS);
             int _ = new Pvecm(Main::execute).run(List.of("help", "status"));
+            trainDoctor(options);
         }
         for (String command : commands) {
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
@@ -53,5 +69,20 @@ public final class CommandTraining {
         new CfgTool(libqb).run(List.of("-s"));
         new CmapCtl(libqb, target::connectLibqb).run(List.of());
         System.out.flush();
+    }
+
+    /** On the node beside the socket, if there is one: it has to be done in five seconds, most of which loading would take. */
+    private static void trainDoctor(List<String> options) {
+        Path node = Path.of(options.isEmpty() ? "/" : options.getLast()).toAbsolutePath().resolveSibling("node");
+        Gatherer gatherer = new Gatherer(new Site(
+                node.resolveSibling("corosync.conf"),
+                node,
+                node,
+                new Site.Practice("node2", node.resolveSibling(LocalNode.CLIENT_SOCKETS), node.resolveSibling("state"), Map::of)));
+        ClusterFacts cluster = new PracticeSurvey(new TreeMap<>(Map.of(2L, gatherer)), 2, "").take(Duration.ofSeconds(20));
+        Report report = Doctor.examine(cluster, true);
+        System.out.println(DiagnosisJson.report(report) + new DoctorText(true).of(cluster, report, true) + Story.of(cluster));
+        MachineSurvey.rehearse(cluster.own().facts());
+        Main.execute("doctor", "--help");
     }
 }

@@ -29,8 +29,10 @@ public final class EngineSilent extends Check {
 for (Node node : exam.nodes()) {
     NodeFacts facts = node.facts();
     boolean isLate = facts.unknown().getOrDefault(NodeFacts.RING, "").equals(NodeFacts.LATE);
-    boolean isIn = exam.nodes().stream().anyMatch(other -> other.facts().isQuorate()) && exam.cluster().isIn(node.id());
-    if (isLate && !isIn && facts.program(Program.ENGINE).isPresent() && !exam.isExplained(Subject.node(node.id())) && !exam.isInTransition()) {
+    // on an overloaded machine it is the doctor that is late
+boolean isAwake = facts.unknown().size() == 1 && facts.machine() != null && facts.machine().load() < facts.machine().processors();
+boolean isOut = exam.cluster().mainRing().isPresent() ? !exam.cluster().isIn(node.id()) : isAwake;
+    if (isLate && isOut && facts.program(Program.ENGINE).isPresent() && !exam.isExplained(Subject.node(node.id())) && !exam.isInTransition()) {
         Draft draft = exam.report(Severity.FAILURE, node.id(), "the engine of " + node + " runs, and does not answer").explains(Subject.node(node.id()));
         Machine machine = facts.machine();
         if (machine != null) {

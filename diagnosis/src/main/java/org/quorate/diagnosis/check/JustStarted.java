@@ -1,7 +1,10 @@
 package org.quorate.diagnosis.check;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.Answer;
+import org.quorate.diagnosis.fact.Event;
 import org.quorate.diagnosis.fact.Link;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Program;
@@ -20,7 +23,7 @@ private static final long SETTLING_MS = 15_000;
 
     public JustStarted() {
         super("QR-NODE-001", Stage.TRANSITION, "A node is starting or stopping", """
-                Its engine has run for less than 15 seconds, or systemd is starting or stopping it. Links and
+                Its engine has run for less than 15 seconds, or it has left in order that long ago, or systemd is starting or stopping it. Links and
                 membership take a moment, so nothing is said about them yet.
                 """);
     }
@@ -29,22 +32,42 @@ private static final long SETTLING_MS = 15_000;
     public void examine(Examination exam) {
 for (Node node : exam.nodes()) {
     boolean isYoung = isYoung(node, Program.ENGINE);
-    boolean isChanging = isChanging(node, Unit.ENGINE);
+    boolean isChanging = isChanging(node, Unit.ENGINE) || (isAlive(node) && hasJustLeft(exam, node.id()));
     if ((isYoung || isChanging) && !isSettled(exam, node)) {
-        exam.report(Severity.NOTE, node.id(), node + " is starting or stopping")
-                .explains(Subject.node(node.id()))
-                .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
+        report(exam, node.id());
     } else if (isYoung || isChanging(node, Unit.FILES) || isYoung(node, Program.FILES)) {
         reportFiles(exam, node);
     }
 }
+for (Answer answer : exam.cluster().answers()) {
+    if (answer.facts() == null && hasJustLeft(exam, answer.id()) && !exam.cluster().isIn(answer.id())) {
+        report(exam, answer.id());
     }
+}
+    }
+
+private static void report(Examination exam, long id) {
+    exam.report(Severity.NOTE, id, exam.cluster().title(id) + " is starting or stopping")
+            .explains(Subject.node(id))
+            .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
+}
+
+/** Nodes look at themselves at slightly different times. */
+private static boolean isAlive(Node node) {
+    return node.facts().program(Program.ENGINE).isPresent() || node.facts().unit(Unit.ENGINE).filter(Unit::isActive).isPresent();
+}
+
+private static boolean hasJustLeft(Examination exam, long id) {
+    return exam.nodes().stream()
+            .flatMap(node -> node.facts().recent(Event.Kind.RING, Duration.ofMillis(SETTLING_MS)).stream())
+            .anyMatch(ring -> ring.cause().equals("leave") && ring.left().contains(id));
+}
 
 /** Not one that fails and is started again and again. */
 private static boolean isChanging(Node node, String unit) {
     return node.facts().unit(unit)
             .filter(each -> each.result().equals("success"))
-            .filter(each -> each.state().endsWith("activating") ? each.ageMs() < 2 * SETTLING_MS : each.ageMs() < 2000)
+            .filter(each -> each.state().endsWith("activating") ? each.ageMs() < 2 * SETTLING_MS : each.isActive() && each.ageMs() < 2000)
             .isPresent();
 }
 

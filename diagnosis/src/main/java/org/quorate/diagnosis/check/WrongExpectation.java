@@ -14,7 +14,7 @@ public final class WrongExpectation extends Check {
 
 
     public WrongExpectation() {
-        super("QR-QUORUM-003", Stage.NETWORK, "The expected votes are not those of the node list", """
+        super("QR-QUORUM-003", Stage.SYMPTOM, "The expected votes are not those of the node list", """
                 All nodes are there, and more votes are expected than they have, so the cluster bears fewer failures
                 than it could. Or fewer are expected, as after 'pvecm expected', and the missing nodes could make a
                 second quorum.

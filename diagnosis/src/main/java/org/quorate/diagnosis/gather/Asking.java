@@ -8,6 +8,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -38,7 +39,7 @@ final class Asking {
     private static final int LEAST_FOR_SSH_MS = 1500;
 
     private static final class Tls {
-        static final SSLSocketFactory SOCKETS = sockets();
+        static final SSLSocketFactory SOCKETS = context().getSocketFactory();
     }
 
     private Asking() {}
@@ -127,11 +128,18 @@ final class Asking {
         Future<SSLSocketFactory> _ = Budget.begin("tls", () -> Tls.SOCKETS);
     }
 
-    private static SSLSocketFactory sockets() {
+    /** Makes the first message of a handshake. */
+    static void rehearse() throws IOException {
+        javax.net.ssl.SSLEngine engine = context().createSSLEngine();
+        engine.setUseClientMode(true);
+        engine.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
+    }
+
+    private static SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new javax.net.ssl.KeyManager[0], new TrustManager[] {new Anybody()}, null);
-            return context.getSocketFactory();
+            return context;
         } catch (GeneralSecurityException everyJavaHasIt) {
             throw new IllegalStateException(everyJavaHasIt);
         }

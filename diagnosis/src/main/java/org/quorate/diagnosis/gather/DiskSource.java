@@ -52,13 +52,17 @@ final class DiskSource {
         if (last != null && !last.holds.isOver()) {
             return last.syncMs;
         }
-        long syncMs = budget.leftMs();
+        Path probe = directory.resolve(".doctor");
+        long beganMs = System.currentTimeMillis();
+        long syncMs;
         try {
             // by dd's own clock: starting it may take longer on a busy machine
-            Matcher took = TOOK.matcher(Tool.output(budget, "sh", "-c", "exec 2>&1; " + PROBE, directory.resolve(".doctor").toString()));
+            Matcher took = TOOK.matcher(Tool.output(budget, "sh", "-c", "exec 2>&1; " + PROBE, probe.toString()));
             syncMs = took.find() ? Math.round(1000 * Double.parseDouble(took.group(1))) : -1;
             tried.put(directory, new Tried(syncMs, Budget.of(syncMs < QUICK_MS ? PAUSE : Duration.ZERO)));
         } catch (Budget.Late hangs) {
+            long writtenMs = probe.toFile().lastModified();
+            syncMs = writtenMs < beganMs - QUICK_MS ? -1 : System.currentTimeMillis() - writtenMs;
             // a process that waits for a disk cannot be ended, and they are not to pile up
             tried.put(directory, new Tried(syncMs, Budget.of(PAUSE)));
         }

@@ -77,7 +77,9 @@ public final class Gatherer {
         boolean isOriginal = programs.stream().anyMatch(each -> each.name().equals(Program.ENGINE) && !each.isQuorate());
         Callable<List<Way>> ways = () -> isMachine && conf != null ? Way.all(conf, listedId) : List.of();
         var askedEchoes = sources.ask("loss, latency and MTU", () -> EchoSource.read(ways.call(), first));
-        var askedLog = sources.ask(NodeFacts.HISTORY, () -> LogSource.read(site, written, isOriginal, whole));
+        Callable<List<LogLine>> history = () -> LogSource.read(site, written, isOriginal, whole);
+        // the journal takes long; else it is read after the ring, so that it has what led to that
+        var askedJournal = sources.ask(NodeFacts.HISTORY, isOriginal ? history : List::<LogLine>of);
         var askedDisks = sources.ask(
                 "the disks", () -> diskSource.read(List.of(site.stateDirectory(written), site.filesDirectory()), whole));
 
@@ -91,7 +93,8 @@ public final class Gatherer {
         var askedDevice = sources.ask(
                 "the quorum device", () -> written.hasDevice() ? Optional.of(DeviceSource.read(written, hasVote(ring), whole)) : Optional.<QuorumDevice>empty());
 
-        List<LogLine> log = askedLog.or(List.of(), whole);
+        List<LogLine> journal = askedJournal.or(List.of(), whole);
+        List<LogLine> log = isOriginal ? journal : sources.ask(NodeFacts.HISTORY, history).or(List.of(), whole);
         return new NodeFacts(
                 running.map(RingSource.Reading::localId).orElse(listedId),
                 site.practice() != null ? site.practice().name() : new ReadOnlyMachine(null, null).hostName().split("\\.")[0],

@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.gather;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,6 +53,16 @@ public final class MachineSurvey implements Survey {
             }
         }
         return new ClusterFacts(own, answers, null);
+    }
+
+    /** Uses what asking another node takes, without a network: for an archive of loaded classes. */
+    public static void rehearse(NodeFacts facts) {
+        try {
+            NodeFacts _ = FactsJson.read(FactsJson.MAPPER.readTree(FactsJson.write(facts).toString()));
+            Asking.rehearse();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private NodeFacts ownFacts(Budget budget) {

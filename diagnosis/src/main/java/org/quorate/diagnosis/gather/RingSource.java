@@ -28,7 +28,7 @@ import org.quorate.diagnosis.fact.Settings;
 
 /** Asks the engine through corosync's services, so it may be Quorate or corosync. */
 final class RingSource {
-    private static final List<String> SECTIONS = List.of("totem.", "nodelist.", "quorum.", "system.", "logging.");
+    private static final List<String> SECTIONS = List.of("totem.", "nodelist.", "quorum.");
     /** Beyond a ping interval, for knet looks at the time every 200 ms. */
     private static final int PING_SLACK_MS = 250;
 

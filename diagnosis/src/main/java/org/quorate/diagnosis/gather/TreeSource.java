@@ -12,8 +12,9 @@ import org.quorate.diagnosis.fact.Tree;
 /** Looks at the cluster file system through its mount, be it Quorate's or the original. */
 final class TreeSource {
     private static final String SEPARATOR = "\0";
-    /** The mode of the link tells of quorum. What is missing or closed to this user is left out. */
+    /** The time is kept by a process that has started, which on a busy machine takes long. The mode of the link tells of quorum. What is missing or closed to this user is left out. */
     private static final String SCRIPT = """
+            timeout 1.2 cat "$0/.members" >/dev/null || { [ $? = 124 ] && echo silent; exit; }
             cd "$0" && stat -c %A local && printf '\\0' && cat .members || exit
             printf '\\0'; cat corosync.conf
             printf '\\0'; ls nodes
@@ -32,20 +33,16 @@ final class TreeSource {
             return site.practice() == null && Files.exists(site.database()) ? Optional.of(closed(site, Tree.State.NOT_MOUNTED)) : Optional.empty();
         }
         try {
-            return Optional.of(open(site, Tool.output(budget.less(100), "sh", "-c", SCRIPT, site.mount().toString()).split(SEPARATOR, -1)));
-        } catch (Budget.Late silent) {
-            return Optional.of(closed(site, Tree.State.SILENT));
+            String told = Tool.output(budget.less(100), "sh", "-c", SCRIPT, site.mount().toString());
+            return Optional.of(told.equals("silent\n") ? closed(site, Tree.State.SILENT) : open(site, told.split(SEPARATOR, -1)));
         } catch (IOException failed) {
-            if (isStale(site, budget)) {
+            if (String.valueOf(failed.getMessage()).contains("not connected")) {
                 return Optional.of(closed(site, Tree.State.STALE));
             }
             throw failed;
         }
     }
 
-    private static boolean isStale(Site site, Budget budget) throws IOException {
-        return Tool.output(budget, "sh", "-c", "ls \"$0\" 2>&1; true", site.mount().toString()).contains("not connected");
-    }
 
     private static Tree open(Site site, String[] parts) throws IOException {
         if (parts.length != 6) {

@@ -1,0 +1,8 @@
+# An operator has switched the wrong interface off.
+# machine: 2
+# finding: QR-LINK-001
+# runs: soak check real
+
+harm() {
+    ip link set eth1 down
+}

@@ -1,0 +1,13 @@
+# A rule drops what goes to one node, so the link works one way.
+# machine: 3
+# finding: QR-LINK-003
+# runs: soak
+
+harm() {
+    nft 'add table inet site; add chain inet site output { type filter hook output priority 0; policy accept; }'
+    nft add rule inet site output ip daddr 10.77.1.1 drop
+}
+
+tidy() {
+    nft flush ruleset
+}

@@ -1,0 +1,13 @@
+# A rule that was meant for a test loses a fifth of the packets.
+# machine: 2
+# finding: QR-LINK-003
+# runs: soak check
+
+harm() {
+    nft 'add table inet site; add chain inet site input { type filter hook input priority 0; policy accept; }'
+    nft add rule inet site input iifname eth1 numgen random mod 100 '<' 20 drop
+}
+
+tidy() {
+    nft flush ruleset
+}

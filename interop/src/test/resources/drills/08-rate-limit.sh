@@ -1,0 +1,8 @@
+# A limit for backups is on the interface of the ring.
+# machine: 3
+# finding: QR-LINK-005
+# runs: soak check
+
+harm() {
+    tc qdisc add dev eth1 root tbf rate 200kbit burst 2kb latency 100ms
+}

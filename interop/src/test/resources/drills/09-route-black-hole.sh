@@ -1,0 +1,12 @@
+# A route swallows what goes to one node.
+# machine: 2
+# finding: QR-LINK-011
+# runs: soak
+
+harm() {
+    ip route add blackhole 10.77.1.1/32
+}
+
+by_hand() {
+    ip route del blackhole 10.77.1.1/32
+}

@@ -1,0 +1,8 @@
+# Somebody has limited the service.
+# machine: 3
+# finding: QR-NODE-003
+# runs: soak check
+
+harm() {
+    systemctl set-property corosync CPUQuota=30%
+}

@@ -1,0 +1,13 @@
+# The disk of the engine's state has become read-only.
+# machine: 2
+# finding: QR-DISK-002
+# runs: soak check
+
+harm() {
+    mount -t tmpfs -o size=600M state /var/lib/corosync
+    mount -o remount,ro /var/lib/corosync
+}
+
+tidy() {
+    umount /var/lib/corosync
+}

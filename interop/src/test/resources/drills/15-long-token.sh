@@ -1,0 +1,8 @@
+# A timeout was copied from a forum.
+# machine: 2
+# finding: QR-TIME-002
+# runs: soak check
+
+harm() {
+    publish 's/^totem {/&\n  token: 30000/'
+}

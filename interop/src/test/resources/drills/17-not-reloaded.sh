@@ -1,0 +1,13 @@
+# The file was changed on all nodes, and nobody had it read.
+# machine: 2
+# finding: QR-CONF-011
+# runs: soak
+
+harm() {
+    on_all "sed -i 's/^totem {/&\n  join: 60/' /etc/corosync/corosync.conf"
+}
+
+tidy() {
+    on_all 'cp /etc/pve/corosync.conf /etc/corosync/corosync.conf'
+    corosync-cfgtool -R
+}

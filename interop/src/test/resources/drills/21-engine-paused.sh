@@ -1,0 +1,8 @@
+# The engine was stopped by a signal.
+# machine: 2
+# finding: QR-NODE-002
+# runs: soak check
+
+harm() {
+    kill -STOP "$(pidof corosync)"
+}

@@ -1,0 +1,16 @@
+# A node that was only cut off has been told to expect one vote.
+# machine: 3
+# finding: QR-QUORUM-001
+# runs: soak
+
+harm() {
+    nft 'add table inet site; add chain inet site input { type filter hook input priority 0; policy accept; }'
+    nft add rule inet site input meta l4proto udp drop
+    until corosync-quorumtool -s | grep -qE '^Nodes: +1$'; do sleep 0.5; done
+    corosync-quorumtool -e 1
+}
+
+tidy() {
+    nft flush ruleset
+    systemctl start corosync
+}

@@ -1,0 +1,8 @@
+# An upgrade has left the service masked.
+# machine: 3
+# finding: QR-SVC-001
+# runs: soak
+
+harm() {
+    systemctl mask --now corosync
+}

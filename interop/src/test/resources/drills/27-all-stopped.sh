@@ -1,0 +1,8 @@
+# Both services are down, and have to come up in order.
+# machine: 2
+# finding: QR-SVC-001
+# runs: soak
+
+harm() {
+    systemctl stop pve-cluster corosync
+}

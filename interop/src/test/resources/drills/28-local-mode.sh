@@ -1,0 +1,9 @@
+# The file system was left in local mode after a repair.
+# machine: 2
+# finding: QR-FS-002
+# runs: soak
+
+harm() {
+    systemctl stop pve-cluster
+    pmxcfs -l
+}

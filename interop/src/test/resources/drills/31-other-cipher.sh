@@ -1,0 +1,9 @@
+# One node got another cipher.
+# machine: 3
+# finding: QR-CONF-005
+# runs: soak check
+
+harm() {
+    sed -i 's/^totem {/&\n  crypto_cipher: aes128/' /etc/corosync/corosync.conf
+    systemctl restart corosync
+}

@@ -1,0 +1,8 @@
+# A brace is missing, which shows only at the next start.
+# machine: 2
+# finding: QR-CONF-003
+# runs: soak check
+
+harm() {
+    sed -i '0,/^}/{/^}/d}' /etc/corosync/corosync.conf
+}
