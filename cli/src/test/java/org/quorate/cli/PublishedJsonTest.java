@@ -51,6 +51,7 @@ final class PublishedJsonTest {
         lookAtConfigurations(directory);
         run("simulate", "--json", "--nodes", "3", "--seed", "4", "--duration", "20s", "--faults", "all");
         addWhatNeedsMoreThanADaemon();
+        addWhatNeedsASickCluster();
 
         try (Stream<Path> schemas = Files.list(Path.of("../docs/schema"))) {
             assertThat(schemas.map(file -> file.getFileName().toString().replace(".json", "")))

@@ -63,7 +63,7 @@ final class HistoryFile {
     private boolean isNew(long wallMillis, String text) {
         lastWrittenMs.values().removeIf(then -> Math.abs(wallMillis - then) >= REPEAT_MS);
         return lastWrittenMs.size() < MAX_REMEMBERED
-                && lastWrittenMs.putIfAbsent(text.replaceAll("[ @]\\d+(\\.\\d+)?(?=[ )])", " "), wallMillis) == null;
+                && lastWrittenMs.putIfAbsent(text.replaceAll("(?<=size |@|: |in |for )\\d+(\\.\\d+)?(?=[ )])", ""), wallMillis) == null;
     }
 
     private void write(long wallMillis, Level level, String text) throws IOException {

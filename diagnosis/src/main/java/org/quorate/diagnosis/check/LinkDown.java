@@ -16,7 +16,7 @@ public final class LinkDown extends Check {
 
 
     public LinkDown() {
-        super("QR-LINK-012", Stage.SYMPTOM, "A link is down", """
+        super("QR-LINK-012", Stage.UNEXPLAINED, "A link is down", """
                 No cause was found at its ends. If ping works on it, a firewall between the nodes drops the ring's
                 port. If not, a cable, a switch, a VLAN or a route is at fault. With another link the ring goes on.
                 """);

@@ -10,7 +10,7 @@ import java.util.List;
  * @param link -1 if it is about none
  * @param amount see {@link Kind}
  * @param joined of a ring
- * @param cause of a ring: {@code start}, {@code join}, {@code leave}, {@code gone}, {@code silent}, {@code token-timeout} or {@code other}
+ * @param cause of a ring: {@code start}, {@code join}, {@code leave}, {@code gone}, {@code silent}, {@code token-timeout}, {@code failure} (that another node has noticed) or {@code other}
  * @param text see {@link Kind}
  */
 public record Event(long atMs, Kind kind, long node, int link, long amount, List<Long> joined, List<Long> left, String cause, String text) {

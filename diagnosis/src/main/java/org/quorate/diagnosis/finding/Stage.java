@@ -12,6 +12,8 @@ public enum Stage {
     MACHINE,
     /** Told only where no cause was found. */
     SYMPTOM,
+    /** A symptom that other symptoms explain, too. */
+    UNEXPLAINED,
     CONSEQUENCE,
     /** What the next failure would do. */
     RISK,

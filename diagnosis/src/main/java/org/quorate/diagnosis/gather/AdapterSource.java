@@ -1,7 +1,7 @@
 package org.quorate.diagnosis.gather;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,41 +13,44 @@ import org.quorate.diagnosis.fact.Adapter;
 import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.Interfaces;
 
-/** The machine's network interfaces. */
+/** The machine's network interfaces. Not from /sys, which in a container may show those of the host. */
 final class AdapterSource {
     private static final Path NET = Path.of("/sys/class/net");
     private static final Pattern GUEST = Pattern.compile("(tap|veth|fwpr|fwln|fwbr|vnet).*");
     private static final Pattern SHAPER = Pattern.compile("(?m)^qdisc (tbf|htb|netem) \\S+ dev (\\S+) root");
-    private static final int IFF_UP = 1;
+    private static final Pattern LISTED = Pattern.compile("(?m)^ *([^\\s:]+):");
 
     private AdapterSource() {}
 
-    /** Without ports of bridges and bonds, and without those of guests. */
+    /** Without those of guests. One without any address counts as switched off. */
     static List<Adapter> read() throws IOException {
         List<InterfaceAddress> all = Interfaces.addresses();
+        List<String> wireless = listed("wireless");
         List<Adapter> adapters = new ArrayList<>();
-        for (String name : KernelFiles.names(NET)) {
-            Path directory = NET.resolve(name);
+        for (String name : listed("dev")) {
+            List<InterfaceAddress> own = all.stream().filter(each -> each.interfaceName().split(":")[0].equals(name)).toList();
             Map<String, Integer> addresses = new TreeMap<>();
-            all.stream()
-                    .filter(each -> each.interfaceName().split(":")[0].equals(name))
-                    .forEach(each -> addresses.put(ConfSource.numeric(each.address()), each.prefixLength()));
-            String flags = KernelFiles.text(directory.resolve("flags"));
-            String mtu = KernelFiles.text(directory.resolve("mtu"));
-            boolean isPort = Files.exists(directory.resolve("master")) || GUEST.matcher(name).matches();
-            if (!flags.isEmpty() && !mtu.isEmpty() && !(isPort && addresses.keySet().stream().allMatch(each -> each.startsWith("fe80")))) {
-                adapters.add(new Adapter(
-                        name,
-                        (Integer.decode(flags) & IFF_UP) != 0,
-                        KernelFiles.text(directory.resolve("carrier")).equals("1"),
-                        Integer.parseInt(mtu),
-                        addresses,
-                        Files.exists(directory.resolve("wireless")),
-                        KernelFiles.names(directory.resolve("brif")).stream().filter(GUEST.asMatchPredicate()).toList(),
-                        ""));
+            own.forEach(each -> addresses.put(ConfSource.numeric(each.address()), each.prefixLength()));
+            if (GUEST.matcher(name).matches() && addresses.keySet().stream().allMatch(each -> each.startsWith("fe80"))) {
+                continue;
             }
+            // Java's "up" is the kernel's "up and running"
+            NetworkInterface running = own.isEmpty() ? null : NetworkInterface.getByName(name);
+            adapters.add(new Adapter(
+                    name,
+                    own.stream().anyMatch(InterfaceAddress::isUp),
+                    running != null && running.isUp(),
+                    own.isEmpty() ? 0 : own.getFirst().mtuBytes(),
+                    addresses,
+                    wireless.contains(name),
+                    KernelFiles.names(NET.resolve(name, "brif")).stream().filter(GUEST.asMatchPredicate()).toList(),
+                    ""));
         }
         return adapters;
+    }
+
+    private static List<String> listed(String file) {
+        return LISTED.matcher(KernelFiles.text(Path.of("/proc/self/net", file))).results().map(line -> line.group(1)).toList();
     }
 
     static List<Adapter> withShapers(List<Adapter> adapters, Budget budget) throws IOException {

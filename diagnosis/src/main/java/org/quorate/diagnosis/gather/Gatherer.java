@@ -61,7 +61,9 @@ public final class Gatherer {
     private NodeFacts gather(Budget whole) {
         Budget first = whole.less(SECOND_LOOK_MS);
         boolean isMachine = site.practice() == null;
-        var askedRing = sources.ask(NodeFacts.RING, () -> RingSource.read(site, first));
+        var askedRing = sources.ask(NodeFacts.RING, () -> Engine.ask(site, first, cluster -> RingSource.read(cluster, first)));
+        var askedCounters = sources.ask("the engine's counters", () -> Engine.ask(site, whole, CounterSource::counters));
+        var askedClients = sources.ask("the engine's clients", () -> Engine.ask(site, whole, CounterSource::deafClients));
         var askedConf = sources.ask(NodeFacts.CONF, () -> ConfSource.read(site));
         var askedTree = sources.ask(NodeFacts.TREE, () -> TreeSource.read(site, whole));
         var askedUnits = sources.ask("the services", () -> isMachine ? UnitSource.read(whole) : List.<Unit>of());
@@ -101,7 +103,9 @@ public final class Gatherer {
                 Optional.ofNullable(Gatherer.class.getModule().getDescriptor()).flatMap(module -> module.rawVersion()).orElse("unknown"),
                 System.currentTimeMillis(),
                 conf,
-                ring,
+                running.map(reading -> reading.with(
+                        askedCounters.or(Optional.empty(), whole).orElse(CounterSource.Counters.NONE),
+                        askedClients.or(Optional.empty(), whole).orElse(List.of()))).orElse(null),
                 programs,
                 askedUnits.or(List.of(), whole),
                 askedShapers.or(plain, whole),

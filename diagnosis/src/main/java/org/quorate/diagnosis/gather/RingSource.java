@@ -26,13 +26,17 @@ import org.quorate.diagnosis.fact.Link;
 import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Settings;
 
-/** Asks the engine through corosync's services, so it may be Quorate or corosync. */
+/** The engine's settings, ring, votes and links. */
 final class RingSource {
     private static final List<String> SECTIONS = List.of("totem.", "nodelist.", "quorum.");
     /** Beyond a ping interval, for knet looks at the time every 200 ms. */
     private static final int PING_SLACK_MS = 250;
 
-    record Reading(Ring ring, long localId) {}
+    record Reading(Ring ring, long localId) {
+        Ring with(CounterSource.Counters counters, List<Ring.Client> clients) {
+            return new Ring(ring.settings(), ring.id(), ring.quorate(), ring.members(), ring.votes(), ring.links(), counters.values(), counters.stalls(), clients, ring.groups());
+        }
+    }
 
     private final Cluster cluster;
     private final ClusterMap statistics;
@@ -42,22 +46,9 @@ final class RingSource {
         this.statistics = cluster.statistics();
     }
 
-    /** Empty if no engine listens. */
-    static Optional<Reading> read(Site site, Budget budget) throws IOException, InterruptedException {
-        ConnectOptions options = ConnectOptions.DEFAULT
-                .withReconnect(ReconnectPolicy.NEVER)
-                .withConnectTimeout(Duration.ofMillis(1))
-                .withCallTimeout(budget.left());
-        Site.Practice practice = site.practice();
-        try (Cluster cluster = practice == null ? Cluster.connect(options) : Cluster.connect(practice.sockets(), options)) {
-            return Optional.of(new RingSource(cluster).read(budget));
-        } catch (org.quorate.client.AccessDeniedException denied) {
-            throw new IOException("the engine tells it only to root", denied);
-        } catch (ClusterTimeoutException late) {
-            throw new Budget.Late();
-        } catch (ClusterUnavailableException none) {
-            return Optional.empty();
-        }
+    /** Without what {@link CounterSource} tells. */
+    static Reading read(Cluster cluster, Budget budget) throws InterruptedException {
+        return new RingSource(cluster).read(budget);
     }
 
     private Reading read(Budget budget) throws InterruptedException {
@@ -67,12 +58,6 @@ final class RingSource {
         long sampledNanos = System.nanoTime();
         Quorum quorum = cluster.quorum();
         Ring.Votes votes = settings.text("quorum.provider").isEmpty() ? null : votes(quorum);
-        Map<String, Long> counters = new TreeMap<>();
-        for (String prefix : List.of("stats.srp.", "stats.knet.rejected.")) {
-            statistics.entries(prefix).forEach((key, value) -> counters.put(key, value.asLong()));
-        }
-        List<Ring.Stall> stalls = stalls();
-        List<Ring.Client> clients = clients();
         Map<String, List<Long>> groups = new TreeMap<>();
         for (String group : List.of(Ring.TREE_GROUP, Ring.STATUS_GROUP)) {
             groups.put(group, groupMembers(group));
@@ -84,9 +69,7 @@ final class RingSource {
                 unsigned(quorum.nodes().stream()),
                 votes,
                 listenOnThoseDown(links, settings, sampledNanos, budget),
-                counters,
-                stalls,
-                clients,
+                Map.of(), List.of(), List.of(),
                 groups);
         return new Reading(ring, localId);
     }
@@ -189,38 +172,5 @@ final class RingSource {
                 link.pongsReceived(),
                 link.pingsReceived(),
                 !answered && (heard || hasWaited) ? heard : null);
-    }
-
-    private List<Ring.Stall> stalls() {
-        SortedMap<String, CmapValue> all = statistics.entries("stats.schedmiss.");
-        List<Ring.Stall> stalls = new ArrayList<>();
-        all.forEach((key, value) -> {
-            CmapValue delay = all.get(key.replace(".timestamp", ".delay"));
-            if (key.endsWith(".timestamp") && delay != null) {
-                stalls.add(new Ring.Stall(value.asLong(), (long) Double.parseDouble(delay.text())));
-            }
-        });
-        return stalls;
-    }
-
-    private List<Ring.Client> clients() {
-        // those of cpg, which alone get messages without end
-        SortedMap<String, CmapValue> all = statistics.entries("stats.ipcs.service2.");
-        List<Ring.Client> clients = new ArrayList<>();
-        all.forEach((key, value) -> {
-            CmapValue name = all.get(key.replace(".queued", ".procname"));
-            if (key.endsWith(".queued") && value.asLong() > 0 && name != null) {
-                clients.add(new Ring.Client(Long.parseLong(key.split("\\.")[3]), name.text(), value.asLong()));
-            }
-        });
-        return clients.isEmpty() ? clients : clients.stream().filter(client -> !reads(client, all)).toList();
-    }
-
-    /** A client that is behind under load is not one that does not read. */
-    private boolean reads(Ring.Client client, SortedMap<String, CmapValue> before) {
-        java.util.concurrent.locks.LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
-        return statistics.entries("stats.ipcs.service2." + client.pid() + '.').entrySet().stream()
-                .filter(entry -> entry.getKey().endsWith(".sent"))
-                .anyMatch(entry -> !entry.getValue().equals(before.get(entry.getKey())));
     }
 }

@@ -29,7 +29,7 @@ public final class LogReading {
             Kind.NOT_QUORATE, Pattern.compile("This node is within the non-primary component.*"),
             Kind.RELOADED, Pattern.compile("Config reload requested by node .*")));
     /** Warnings that every start or every link event has, and that say nothing more. */
-    private static final Pattern NOISE = Pattern.compile(".*has no active links|Could not (set|increase|lock).*|Watchdog.*|resource .*|Retransmit List.*");
+    private static final Pattern NOISE = Pattern.compile(".* refused: nobody listens on our port.*|.*has no active links|Could not (set|increase|lock).*|Watchdog.*|resource .*|Retransmit List.*");
 
     private final List<Event> events = new ArrayList<>();
     /** What has been said of the ring to come. */
@@ -74,7 +74,7 @@ public final class LogReading {
     private void leftWithoutAWord() {
         if (!events.isEmpty() && events.getLast().cause().equals("leave")) {
             Event ring = events.removeLast();
-            events.add(new Event(ring.atMs(), Kind.RING, 0, -1, 0, ring.joined(), ring.left(), "other", ring.text()));
+            events.add(new Event(ring.atMs(), Kind.RING, 0, -1, 0, ring.joined(), ring.left(), "failure", ring.text()));
         }
     }
 

@@ -34,6 +34,9 @@ public final class Story {
     private record Seen(long atMs, long node, Event event) {}
 
     private final ClusterFacts cluster;
+    /** The first MTU of a link is no change. */
+    private final Set<List<Long>> measured = new HashSet<>();
+
     private final List<Seen> seen = new ArrayList<>();
 
     private Story(ClusterFacts cluster) {
@@ -85,7 +88,7 @@ public final class Story {
         return groups.stream().map(this::entry).toList();
     }
 
-    private static boolean isWorthTelling(Seen each, Map<Long, Long> startedMs, Set<List<Long>> linksDown) {
+    private boolean isWorthTelling(Seen each, Map<Long, Long> startedMs, Set<List<Long>> linksDown) {
         Event event = each.event;
         List<Long> link = List.of(each.node, event.node(), (long) event.link());
         boolean isSettling = Stream.of(each.node, event.node()).anyMatch(id -> each.atMs - startedMs.getOrDefault(id, 0L) < SETTLING_MS);
@@ -94,7 +97,7 @@ public final class Story {
             case RING -> !event.cause().equals("start");
             case LINK_DOWN -> linksDown.add(link);
             case LINK_UP -> linksDown.remove(link);
-            case MTU -> !isSettling;
+            case MTU -> !measured.add(link) && !isSettling;
             default -> true;
         };
     }
@@ -140,7 +143,7 @@ public final class Story {
 
     /** The most telling of those that its members have. */
     private static String cause(List<Seen> group) {
-        return Stream.of("gone", "silent", "token-timeout", "leave", "join")
+        return Stream.of("gone", "silent", "token-timeout", "failure", "leave", "join")
                 .filter(cause -> group.stream().anyMatch(each -> each.event.cause().equals(cause)))
                 .findFirst()
                 .orElse("other");
@@ -148,20 +151,22 @@ public final class Story {
 
     private String ring(List<Seen> group, List<Long> nodes) {
         // those who come see the others come, so the smaller side is the news
-        List<Long> joined = group.stream().map(each -> each.event.joined()).min(Comparator.comparingInt(List::size)).orElseThrow();
+        List<Long> joined = group.stream().map(each -> each.event.joined()).min(Comparator.comparingInt(List<Long>::size).thenComparingLong(ids -> ids.isEmpty() ? 0 : -ids.getFirst())).orElseThrow();
         List<Long> left = group.stream().flatMap(each -> each.event.left().stream()).filter(id -> !nodes.contains(id)).distinct().toList();
-        String members = names(Stream.concat(nodes.stream(), joined.stream()));
+        String members = names(nodes.stream());
+        String others = names(nodes.stream().filter(id -> !joined.contains(id)));
         String why = switch (cause(group)) {
             case "gone" -> ", whose engine had ended without a word";
             case "silent" -> ", which had answered nothing for too long";
             case "token-timeout" -> ", after the token was lost";
+            case "failure" -> ", which had failed";
             case "leave" -> ", which had left in order";
             default -> "";
         };
         if (!left.isEmpty()) {
             return members + " went on without " + names(left.stream()) + why + " (ring " + group.getFirst().event.text() + ").";
         }
-        return (joined.isEmpty() ? members + " formed their ring anew" + why : names(joined.stream()) + " joined, making a ring of " + members)
+        return (joined.isEmpty() ? members + " formed their ring anew" + why : names(joined.stream()) + " joined " + (others.isEmpty() ? "the others" : others))
                 + " (ring " + group.getFirst().event.text() + ").";
     }
 

@@ -20,7 +20,7 @@ final class EventCounters {
 
     private static final Set<Event.Kind> KINDS = EnumSet.of(Event.Kind.RING, Event.Kind.TOKEN_LATE, Event.Kind.STALLED);
     private static final List<String> CAUSES =
-            List.of("start", "join", "leave", "gone", "silent", "token-timeout", "other");
+            List.of("start", "join", "leave", "gone", "silent", "token-timeout", "failure", "other");
 
     /** Without the cause, which is read from the lines before, and may change when those are forgotten. */
     private record Identity(long atMs, Event.Kind kind, String text) {}

@@ -1,0 +1,61 @@
+package org.quorate.diagnosis.gather;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.client.Cluster;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.diagnosis.fact.Ring;
+
+/** What the engine counts of the ring, of its stalls and of its clients. */
+final class CounterSource {
+    /** Those of cpg, which alone get messages without end. */
+    private static final String CLIENTS = "stats.ipcs.service2.";
+
+    private static final int WATCHING_MS = 300;
+
+    record Counters(Map<String, Long> values, List<Ring.Stall> stalls) {
+        static final Counters NONE = new Counters(Map.of(), List.of());
+    }
+
+    private CounterSource() {}
+
+    static Counters counters(Cluster cluster) {
+        Map<String, Long> values = new TreeMap<>();
+        for (String prefix : List.of("stats.srp.", "stats.knet.rejected.")) {
+            cluster.statistics().entries(prefix).forEach((key, value) -> values.put(key, value.asLong()));
+        }
+        SortedMap<String, CmapValue> missed = cluster.statistics().entries("stats.schedmiss.");
+        List<Ring.Stall> stalls = new ArrayList<>();
+        missed.forEach((key, value) -> {
+            CmapValue delay = missed.get(key.replace(".timestamp", ".delay"));
+            if (key.endsWith(".timestamp") && delay != null) {
+                stalls.add(new Ring.Stall(value.asLong(), (long) Double.parseDouble(delay.text())));
+            }
+        });
+        return new Counters(values, stalls);
+    }
+
+    /** Those for which messages wait, and that read none for a moment: one that is behind under load is not at fault. */
+    static List<Ring.Client> deafClients(Cluster cluster) throws InterruptedException {
+        SortedMap<String, CmapValue> all = cluster.statistics().entries(CLIENTS);
+        List<String> behind = all.entrySet().stream()
+                .filter(entry -> entry.getKey().endsWith(".queued") && entry.getValue().asLong() > 0)
+                .map(entry -> entry.getKey().replace("queued", ""))
+                .toList();
+        Thread.sleep(behind.isEmpty() ? 0 : WATCHING_MS);
+        List<Ring.Client> clients = new ArrayList<>();
+        for (String prefix : behind) {
+            CmapValue name = all.get(prefix + "procname");
+            CmapValue queued = cluster.statistics().get(prefix + "queued").orElse(null);
+            boolean hasRead = !cluster.statistics().get(prefix + "sent").equals(Optional.ofNullable(all.get(prefix + "sent")));
+            if (name != null && queued != null && !hasRead) {
+                clients.add(new Ring.Client(Long.parseLong(prefix.split("\\.")[3]), name.text(), queued.asLong()));
+            }
+        }
+        return clients;
+    }
+}

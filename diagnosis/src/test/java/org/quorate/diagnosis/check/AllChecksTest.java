@@ -1,0 +1,63 @@
+package org.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.Doctor;
+import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.gather.FactsJson;
+
+/** What holds for every check. */
+class AllChecksTest {
+    private static final Path MANUAL = Path.of("../docs/findings.md");
+    private static final String HEAD = """
+            # Findings
+
+            What each code of [`quorate doctor`](doctor.md) means. `quorate explain CODE` prints the same. This page is
+            [made from the code](changing.md#add-a-check-of-the-doctor).
+            """;
+
+    @Test
+    void eachHasACodeOfItsOwnAndATest() {
+        assertThat(Doctor.checks()).hasSizeGreaterThan(50).extracting(Check::code).doesNotHaveDuplicates().allMatch(code -> code.matches("QR-[A-Z]+-\\d{3}"));
+        assertThat(Doctor.checks()).allSatisfy(check -> assertThat(Path.of("src/test/java", check.getClass().getName().replace('.', '/') + "Test.java")).exists());
+    }
+
+    @Test
+    void healthyClustersHaveNoFinding() {
+        for (int nodes : List.of(1, 3, 5, 8, 16)) {
+            Report report = Doctor.examine(new Ward(nodes).facts(), true);
+            assertThat(report.findings()).as("of %d nodes", nodes).isEmpty();
+            assertThat(report.status()).isEqualTo(Report.Status.WELL);
+        }
+    }
+
+    /** A node of another release may leave out anything. */
+    @Test
+    void noCheckFailsOnFactsThatLackAMember() {
+        FactsJson.write(new Ward(3).facts().own().facts()).fieldNames().forEachRemaining(member -> {
+            for (long node = 1; node <= 3; node++) {
+                assertThat(new Ward(3).out(3).set(node, '/' + member, null).report().unknown()).as(member).noneMatch(line -> line.contains("has failed"));
+            }
+        });
+    }
+
+    @Test
+    void theManualExplainsAll() throws IOException {
+        String manual = Doctor.checks().stream()
+                .sorted(Comparator.comparing(Check::code))
+                .map(check -> "\n## " + check.code() + "\n\n**" + check.title() + ".**\n" + check.explanation().replaceAll("'((?:quorate|pvecm) [^']+)'", "`$1`") + '\n')
+                .collect(Collectors.joining("", HEAD, ""));
+        if ("write".equals(System.getProperty("quorate.manual"))) {
+            Files.writeString(MANUAL, manual);
+        }
+        assertThat(Files.readString(MANUAL)).as("run with -Dquorate.manual=write").isEqualTo(manual);
+    }
+}

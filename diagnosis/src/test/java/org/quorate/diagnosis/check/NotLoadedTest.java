@@ -1,0 +1,20 @@
+package org.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class NotLoadedTest {
+private final Ward ward = new Ward(3);
+
+@Test
+void aReloadWillDo() {
+Finding finding = ward.file(1, "totem.join", "60").file(2, "totem.join", "60").file(3, "totem.join", "60").first(new NotLoaded(), Severity.WARNING);
+assertThat(finding.headline()).contains("does not run with what its corosync.conf says");
+assertThat(finding.command()).isEqualTo("quorate cfgtool -R");
+}
+
+
+}

@@ -1,0 +1,20 @@
+package org.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class SilentFileSystemTest {
+private final Ward ward = new Ward(3);
+
+@Test
+void aMountThatDoesNotAnswer() {
+Finding finding = ward.set(1, "/tree/state", "SILENT").first(new SilentFileSystem(), Severity.FAILURE);
+assertThat(finding.headline()).contains("is silent");
+assertThat(finding.command()).isEqualTo("systemctl restart pve-cluster");
+}
+
+
+}

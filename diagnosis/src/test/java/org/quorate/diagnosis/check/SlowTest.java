@@ -1,0 +1,20 @@
+package org.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class SlowTest {
+private final Ward ward = new Ward(3);
+
+@Test
+void twentyMilliseconds() {
+Finding finding = ward.echoes(3, 0, "median_us", 20_000).first(new Slow(), Severity.WARNING);
+assertThat(finding.headline()).contains("is slow");
+assertThat(finding.command()).isEqualTo("quorate config advise");
+}
+
+
+}

@@ -1,0 +1,20 @@
+package org.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class WirelessTest {
+private final Ward ward = new Ward(3);
+
+@Test
+void oneLinkIsEnough() {
+Finding finding = ward.set(1, "/adapters/0/wireless", true).first(new Wireless(), Severity.WARNING);
+assertThat(finding.headline()).contains("is wireless");
+assertThat(finding.command()).isEqualTo("iw dev eth0 set power_save off");
+}
+
+
+}
