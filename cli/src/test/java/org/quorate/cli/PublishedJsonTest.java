@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,6 +32,12 @@ import org.quorate.diagnosis.advice.Measurements;
 import org.quorate.diagnosis.advice.TimeoutAdvice;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.management.firewall.Dialect;
+import org.quorate.diagnosis.DiagnosisJson;
+import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Stage;
+import org.quorate.diagnosis.history.Story;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
@@ -146,6 +153,12 @@ final class PublishedJsonTest {
                 new QuorumStatus("corosync_votequorum", -1, new RingId(-1, 4), true, List.of(member), votes)));
         add(JsonDocument.quorum(new QuorumStatus(null, 1, RingId.NONE, false, List.of(), null)));
         add(JsonDocument.cmapEntry("a.b", CmapValue.ofBytes(CmapType.BINARY, new byte[1])));
+    }
+
+    private void addWhatNeedsASickCluster() throws IOException {
+        Function<Severity, List<Finding>> one = severity -> List.of(new Finding("QR-LINK-001", severity, Stage.NETWORK, 0, "a", List.of("b"), "c", ""));
+        add(DiagnosisJson.report(new Report(Report.Status.FAILURE, one.apply(Severity.FAILURE), one.apply(Severity.NOTE), List.of("d"))).toString());
+        add(DiagnosisJson.history(List.of(new Story.Entry(1, Severity.NOTE, List.of(1L), "e")), List.of(2L)).toString());
     }
 
     private void run(String... command) throws IOException {
