@@ -13,7 +13,7 @@ class AllDrillsTest extends DoctorStory {
     void onARingOfQuorate() throws IOException {
         formCluster(() -> Deadline.seconds(1).elapse());
         awaitHealth(one);
-        runDrills("soak", _ -> {});
+        runDrills("soak");
     }
 
     @Test
@@ -21,6 +21,6 @@ class AllDrillsTest extends DoctorStory {
     void onARingOfCorosync() throws IOException {
         changeToRealCorosync();
         awaitHealth(one);
-        runDrills("soak", _ -> {});
+        runDrills("soak");
     }
 }

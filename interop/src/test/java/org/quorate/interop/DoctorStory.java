@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,10 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Three machines with a cluster that is broken in one way after the other, and mended by what the doctor says. */
 abstract class DoctorStory extends MachineStory {
@@ -89,19 +90,22 @@ abstract class DoctorStory extends MachineStory {
         awaitDoctor(machine, "nothing", report -> codes(report).isEmpty() && isComplete(report) && report.path("notes").isEmpty());
     }
 
-    /** Each is asked about on the next node. All are tried, even if one fails, as long as the cluster is well again. */
-    void runDrills(String run, Consumer<Drill> whileBroken) throws IOException {
+    /** Each is asked about on the next node. */
+    void runDrills(String run) throws IOException {
         List<Drill> drills = Drill.of(run);
         assertThat(drills).isNotEmpty();
         note("%-22s %-6s %-48s %s".formatted("drill", "asked", "corosync-quorumtool, corosync-cfgtool", "quorate doctor"));
-        for (Drill drill : drills) {
-            run(drill, whileBroken);
+        Browser.missing().ifPresent(reason -> note("the dashboard is not looked at: " + reason));
+        try (Browser browser = Browser.missing().isEmpty() ? new Browser(one.network().inside(List.of())) : null) {
+            for (Drill drill : drills) {
+                run(drill, browser);
+            }
         }
         Collections.sort(doctorMillis);
         note("the doctor took " + doctorMillis.get(doctorMillis.size() / 2) + " ms, at most " + doctorMillis.getLast() + ", in " + doctorMillis.size() + " runs");
     }
 
-    private void run(Drill drill, Consumer<Drill> whileBroken) {
+    private void run(Drill drill, @Nullable Browser browser) throws IOException {
         long start = System.nanoTime();
         BootedMachine broken = room.machine(drill.machine());
         // a node that is cut off, or whose service alone has the wrong time, sees something else
@@ -111,7 +115,9 @@ abstract class DoctorStory extends MachineStory {
                         report -> report.at("/findings/0/code").asText().equals(drill.finding()) && (drill.needsHands() || isComplete(report)))
                 .at("/findings/0");
         String theirs = realTools(asked);
-        whileBroken.accept(drill);
+        if (browser != null) {
+            look(browser, drill);
+        }
         if (!drill.needsHands()) {
             asked.output(finding.path("command").asText());
             if (drill.script().contains("tidy() {\n")) {
@@ -121,6 +127,21 @@ abstract class DoctorStory extends MachineStory {
         broken.output(drill.call("by_hand; tidy"));
         awaitHealth(asked);
         note("%-22s %-6s %-48s %s (%d s)".formatted(drill.name(), asked, theirs, finding.path("headline").asText(), Duration.ofNanos(System.nanoTime() - start).toSeconds()));
+    }
+
+    private static void look(Browser browser, Drill drill) throws IOException {
+        String page = "https://127.0.0.1:8006/";
+        browser.open(page);
+        browser.await("[data-code='" + drill.finding() + "']", "");
+        for (String question : List.of("quorate", "members", "links", "changed", "next")) {
+            assertThat(browser.text('#' + question).lines()).as("%s in %s", question, drill.name()).hasSizeGreaterThan(1);
+        }
+        assertThat(browser.requests()).allMatch(url -> url.startsWith(page));
+        if (Boolean.getBoolean("interop.screenshots")) {
+            browser.screenshot(Path.of("target/drills", drill.name() + ".png"));
+        }
+        // nobody is to ask meanwhile
+        browser.open("about:blank");
     }
 
     /** All that corosync's own tools tell on that node. */

@@ -42,7 +42,7 @@ class DrillsTest extends DoctorStory {
     @Test
     @Order(4)
     void eachDrillIsNamedAndMended() throws IOException {
-        runDrills("check", _ -> {});
+        runDrills("check");
     }
 
     @Test
@@ -50,7 +50,7 @@ class DrillsTest extends DoctorStory {
     void andSoOnARingOfCorosync() throws IOException {
         changeToRealCorosync();
         awaitHealth(one);
-        runDrills("real", _ -> {});
+        runDrills("real");
         assertThat(one.output("quorate history")).contains("Link 1 went down");
     }
 }
