@@ -2,19 +2,25 @@ package org.quorate.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many nodes of ours on one machine stay one ring at default timeouts, and cost little. */
+/** Many nodes of ours on one machine stay one ring at default timeouts, cost little, and give the doctor nothing to find. */
 class ManyNodesTest extends InteropTest {
     private static final double RESIDENT_LIMIT_MEBIBYTES = 120;
+    private static final int FLOOD_MILLIS = 6000;
+    /** All that is wrong with the rings of tests. */
+    private static final String CLEAR_TEXT = "QR-CONF-013";
 
     @Test
     void eightNodesStayOneRing() {
-        watch("eight-nodes", 8, Duration.ofSeconds(40));
+        watch("eight-nodes", 8, Duration.ofSeconds(20));
     }
 
     @Test
@@ -39,11 +45,33 @@ class ManyNodesTest extends InteropTest {
                     .orElse(0);
             note("%d nodes: ring after %d ms, idle CPU %.2f %% of a core a node, at most %.0f MiB resident"
                     .formatted(count, formed, share, resident));
+            assertNoFinding(cluster.node(1));
+            CpgClient sender = cluster.joinGroupByLibcpg("load", 1, count).getFirst();
+            sender.flood(FLOOD_MILLIS, 1400);
+            assertThat(doctor(cluster.node(2)).path("findings").findValuesAsText("code")).isSubsetOf(CLEAR_TEXT);
             for (ClusterNode node : cluster.nodes()) {
                 List<Membership> later = Histories.after(node, ring);
                 assertThat(later).as("memberships of %s", node).isEmpty();
             }
             assertThat(resident).as("resident MiB").isLessThan(RESIDENT_LIMIT_MEBIBYTES);
+        }
+    }
+
+    /** A doctor that was too slow has seen nothing, and is asked again. */
+    private static void assertNoFinding(ClusterNode node) {
+        Deadline.seconds(90).await("the doctor to see the ring", () -> {
+            JsonNode report = doctor(node);
+            assertThat(report.path("findings").findValuesAsText("code")).as("%s", report).isSubsetOf(CLEAR_TEXT);
+            return !report.path("unknown").toString().contains("engine's state");
+        });
+    }
+
+    private static JsonNode doctor(ClusterNode node) {
+        List<String> words = JavaCommand.of("org.quorate.cli.Main", "doctor", "--json", "--local", "--config", node.config().toString());
+        try {
+            return new ObjectMapper().readTree(node.run(words.toArray(String[]::new)).stdout());
+        } catch (JsonProcessingException e) {
+            throw new AssertionError(e);
         }
     }
 

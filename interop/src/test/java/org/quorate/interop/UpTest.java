@@ -105,6 +105,14 @@ class UpTest extends LocalClusterTest {
                 outcome -> outcome.stderr().contains("Permission denied"));
         assertThat(read(1).stdout()).isEqualTo("before\n");
 
+        await(
+                "the doctor to say what to do",
+                () -> quorate("doctor"),
+                outcome -> outcome.exit() == 2
+                        && outcome.stdout().startsWith("FAILURE  the engine of node2 (node 2) does not run [QR-SVC-001]")
+                        && outcome.stdout().contains(" quorate start 3 --dir " + cluster + '\n'));
+        await("the history to tell it", () -> quorate("history"), outcome -> outcome.stdout().contains("node1 lost quorum"));
+
         succeed("start", "2");
         succeed("start", "3");
         await("something to be written again", () -> write(1, "after"), Command.Outcome::succeeded);
