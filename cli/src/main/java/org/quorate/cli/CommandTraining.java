@@ -20,6 +20,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.gather.Gatherer;
 import org.quorate.diagnosis.gather.MachineSurvey;
 import org.quorate.diagnosis.gather.PracticeSurvey;
+import org.quorate.diagnosis.gather.ServedSurvey;
 import org.quorate.diagnosis.gather.Site;
 import org.quorate.diagnosis.history.Story;
 
@@ -82,6 +83,7 @@ public final class CommandTraining {
         ClusterFacts cluster = new PracticeSurvey(new TreeMap<>(Map.of(2L, gatherer)), 2, "").take(Duration.ofSeconds(20));
         Report report = Doctor.examine(cluster, true);
         System.out.println(DiagnosisJson.report(report) + new DoctorText(true).of(cluster, report, true) + Story.of(cluster));
+        ClusterFacts _ = new ServedSurvey(node, false, _ -> cluster).take(Duration.ZERO);
         MachineSurvey.rehearse(cluster.own().facts());
         Main.execute("doctor", "--help");
     }

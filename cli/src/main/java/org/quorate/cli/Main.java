@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.cli.fs.ByteNames;
@@ -49,30 +49,6 @@ import picocli.CommandLine.Command;
             "First steps: quorate up, quorate status, quorate kill 3, quorate down",
             "What is wrong: quorate doctor, quorate history",
             "What happens if: quorate simulate --config /etc/corosync/corosync.conf --scenario FILE"
-        },
-        subcommands = {
-            UpCommand.class,
-            StatusCommand.class,
-            LinksCommand.class,
-            DoctorCommand.class,
-            HistoryCommand.class,
-            ExplainCommand.class,
-            DashboardCommand.class,
-            NodeCommands.Start.class,
-            NodeCommands.Stop.class,
-            NodeCommands.Kill.class,
-            PartitionCommands.Partition.class,
-            PartitionCommands.Heal.class,
-            NodeCommands.Logs.class,
-            ExecCommand.class,
-            NodeCommands.Down.class,
-            ConfigCommand.class,
-            FirewallCommand.class,
-            FsCommand.class,
-            SimulateCommand.class,
-            RecordCommand.class,
-            ReplayCommand.class,
-            HelpCommand.class
         })
 public final class Main implements Runnable {
     /** What has a command line of its own; from daemon on they are the launcher's. */
@@ -98,6 +74,30 @@ public final class Main implements Runnable {
             "package",
             "build",
             "train");
+
+    private static final List<Class<?>> COMMANDS = List.of(
+            UpCommand.class,
+            StatusCommand.class,
+            LinksCommand.class,
+            DoctorCommand.class,
+            HistoryCommand.class,
+            ExplainCommand.class,
+            DashboardCommand.class,
+            NodeCommands.Start.class,
+            NodeCommands.Stop.class,
+            NodeCommands.Kill.class,
+            PartitionCommands.Partition.class,
+            PartitionCommands.Heal.class,
+            NodeCommands.Logs.class,
+            ExecCommand.class,
+            NodeCommands.Down.class,
+            ConfigCommand.class,
+            FirewallCommand.class,
+            FsCommand.class,
+            SimulateCommand.class,
+            RecordCommand.class,
+            ReplayCommand.class,
+            HelpCommand.class);
 
     Main() {}
 
@@ -144,7 +144,7 @@ public final class Main implements Runnable {
                 default ->
                     QdeviceCommands.PURPOSES.containsKey(first)
                             ? QdeviceCommands.run(first, words.subList(1, words.size()))
-                            : commandLine().execute(arguments);
+                            : commandLine(first).execute(arguments);
             };
         } catch (CommandFailure failure) {
             return report(System.err, failure);
@@ -204,7 +204,16 @@ public final class Main implements Runnable {
     }
 
     static CommandLine commandLine() {
+        return commandLine("");
+    }
+
+    /** With the command of that name alone, if there is one: to read the options of all takes longer than most commands do. */
+    private static CommandLine commandLine(String name) {
         CommandLine line = new CommandLine(new Main());
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(command -> command != HelpCommand.class && command.getAnnotation(Command.class).name().equals(name))
+                .toList();
+        (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
         line.setExecutionExceptionHandler((exception, command, result) -> switch (exception) {
             case CommandFailure failure -> report(System.err, failure);
             case InterruptedException stop -> ExitCode.ERROR;
@@ -220,7 +229,7 @@ public final class Main implements Runnable {
         line.setParameterExceptionHandler((unusable, words) -> WrongUse.report(unusable));
         line.setUsageHelpAutoWidth(true);
         // the options behind its node are the program's
-        Objects.requireNonNull(line.getSubcommands().get("exec")).setStopAtPositional(true);
+        Optional.ofNullable(line.getSubcommands().get("exec")).ifPresent(exec -> exec.setStopAtPositional(true));
         line.registerConverter(Path.class, ByteNames::path);
         return line;
     }
@@ -244,6 +253,6 @@ public final class Main implements Runnable {
 
     @Override
     public void run() {
-        CommandLine.usage(this, System.out);
+        commandLine().usage(System.out);
     }
 }

@@ -17,8 +17,10 @@ import org.quorate.diagnosis.fact.Words;
 import org.quorate.diagnosis.gather.Gatherer;
 import org.quorate.diagnosis.gather.MachineSurvey;
 import org.quorate.diagnosis.gather.PracticeSurvey;
+import org.quorate.diagnosis.gather.ServedSurvey;
 import org.quorate.diagnosis.gather.Site;
 import org.quorate.diagnosis.gather.Survey;
+import org.quorate.diagnosis.gather.SurveyServer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -55,9 +57,11 @@ final class Patient {
     /** @param asksOthers those of a local cluster are always looked at */
     Survey survey(boolean asksOthers) throws CommandFailure {
         Gatherer gatherer = gatherer();
-        return gatherers.isEmpty()
-                ? new MachineSurvey(gatherer, asksOthers)
-                : new PracticeSurvey(gatherers, ownId, local.isChosen() ? " --dir " + Words.quoted(local.directory().toString()) : "");
+        if (!gatherers.isEmpty()) {
+            return new PracticeSurvey(gatherers, ownId, local.isChosen() ? " --dir " + Words.quoted(local.directory().toString()) : "");
+        }
+        Survey direct = new MachineSurvey(gatherer, asksOthers);
+        return conf == null ? new ServedSurvey(SurveyServer.SOCKET, asksOthers, direct) : direct;
     }
 
     /** Of the node that asks. */

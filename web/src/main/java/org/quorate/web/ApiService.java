@@ -2,6 +2,7 @@ package org.quorate.web;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -72,6 +73,7 @@ public final class ApiService {
     private static Listeners listeners(Operator log) throws GeneralSecurityException {
         Gatherer gatherer = new Gatherer(Site.machine());
         Supplier<NodeFacts> own = () -> gatherer.gather(Gatherer.USUAL_BUDGET);
+        DoctorService.start(gatherer, !Files.exists(LOGIN_DEMAND), log);
         TicketKey key = new TicketKey(Certificates.TICKET_KEY);
         NodeAddresses nodes = new NodeAddresses(ThisMachine.COROSYNC_CONF);
         Access access = new Access(key, nodes, LOGIN_DEMAND);

@@ -65,11 +65,6 @@ final class Asking {
         return new Answer(id, name, null, address, failure, 0);
     }
 
-    /** This machine's own service, which may look where this user may not. */
-    static NodeFacts askLocalService(Budget budget) throws IOException {
-        return FactsJson.read(byHttps("127.0.0.1", budget).path("facts"));
-    }
-
     private static Answer answer(long id, String name, String address, JsonNode answer, long sentMs) throws IOException {
         long skewMs = FactsAnswer.skewMs(answer, sentMs, System.currentTimeMillis());
         return new Answer(id, name, FactsJson.read(answer.path("facts")), address, "", skewMs);

@@ -17,9 +17,8 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Settings;
-import org.quorate.posix.process.Accounts;
 
-/** The cluster that this machine belongs to. */
+/** The cluster that this machine belongs to. Any number of threads may use it. */
 public final class MachineSurvey implements Survey {
     private final Gatherer gatherer;
     private final boolean asksOthers;
@@ -55,10 +54,12 @@ public final class MachineSurvey implements Survey {
         return new ClusterFacts(own, answers, null);
     }
 
-    /** Uses what asking another node takes, without a network: for an archive of loaded classes. */
+    /** Uses what asking another node takes, without a network: so that its classes are loaded, or get into an archive. */
     public static void rehearse(NodeFacts facts) {
         try {
             NodeFacts _ = FactsJson.read(FactsJson.MAPPER.readTree(FactsJson.write(facts).toString()));
+            ClusterFacts cluster = new ClusterFacts(new Node(1, "", facts), List.of(new Answer(1, "", facts, "", "", 0)), null);
+            ClusterFacts _ = FactsJson.MAPPER.readerFor(ClusterFacts.class).readValue(FactsJson.MAPPER.writeValueAsBytes(cluster));
             Asking.rehearse();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -66,13 +67,6 @@ public final class MachineSurvey implements Survey {
     }
 
     private NodeFacts ownFacts(Budget budget) {
-        if (Accounts.effectiveUser() != 0) {
-            try {
-                return Asking.askLocalService(budget.less(500));
-            } catch (IOException noService) {
-                return gatherer.gather(budget.left());
-            }
-        }
         // a process that has just started is slower than a service
         return gatherer.gather(Collections.min(List.of(budget.left(), Gatherer.USUAL_BUDGET.plusSeconds(1))));
     }

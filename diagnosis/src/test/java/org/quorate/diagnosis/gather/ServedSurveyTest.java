@@ -1,0 +1,40 @@
+package org.quorate.diagnosis.gather;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.diagnosis.check.Ward;
+import org.quorate.diagnosis.fact.ClusterFacts;
+
+class ServedSurveyTest {
+    private final ClusterFacts served = new Ward(3).facts();
+    private final ClusterFacts own = new Ward(1).facts();
+
+    @Test
+    void whatTheServiceFindsArrivesWhole(@TempDir Path directory) throws IOException {
+        Path socket = directory.resolve("s");
+        try (var _ = new SurveyServer(asksOthers -> _ -> asksOthers ? served : own, org.junit.jupiter.api.Assertions::fail).listen(socket, false)) {
+            ServedSurvey survey = new ServedSurvey(socket, true, _ -> own);
+            // a server that is slow to greet is rightly passed over
+            assertThat(Stream.generate(() -> survey.take(Duration.ofMinutes(1))).limit(20).anyMatch(served::equals)).isTrue();
+        }
+    }
+
+    @Test
+    void withoutAServiceOrWithOneThatHangsTheCommandLooksItself(@TempDir Path directory) throws IOException {
+        Path socket = directory.resolve("s");
+        ServedSurvey survey = new ServedSurvey(socket, true, _ -> own);
+        assertThat(survey.take(Duration.ofMinutes(1))).isSameAs(own);
+        try (var _ = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
+            assertThat(survey.take(Duration.ofMinutes(1))).isSameAs(own);
+        }
+    }
+}
