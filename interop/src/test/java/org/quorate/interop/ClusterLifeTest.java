@@ -192,7 +192,8 @@ class ClusterLifeTest extends MachineStory {
         String login = "read t c < <(" + api + "/access/ticket -d username=root@pam " + PASSWORD
                 + " | cut -d'\"' -f10,14 --output-delimiter=' ') && " + api;
         String proof = " -b PVEAuthCookie=$t -H \"CSRFPreventionToken: $c\"";
-        machine.await(login + "/version" + proof);
+        // a login from before the node has its keys ends when it gets them
+        machine.await("test -s /etc/pve/local/pve-ssl.pem && " + login + "/version" + proof);
         String task = "/nodes/" + machine + "/tasks/"
                 + machine.output(login + request + links(machine).replaceAll("--(link.) ", "-d $1=") + proof)
                         .split("\"")[3];
