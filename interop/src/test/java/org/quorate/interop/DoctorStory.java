@@ -109,7 +109,7 @@ abstract class DoctorStory extends MachineStory {
         long start = System.nanoTime();
         BootedMachine broken = room.machine(drill.machine());
         // a node that is cut off, or whose service alone has the wrong time, sees something else
-        BootedMachine asked = drill.needsHands() ? one : room.machine(1 + turn++ % 3);
+        BootedMachine asked = drill.needsHands() ? one : drill.script().contains("\n# asked: there") ? broken : room.machine(1 + turn++ % 3);
         broken.output(drill.call("harm"));
         JsonNode finding = awaitDoctor(asked, drill.finding() + " first, in " + drill.name(),
                         report -> report.at("/findings/0/code").asText().equals(drill.finding()) && (drill.needsHands() || isComplete(report)))

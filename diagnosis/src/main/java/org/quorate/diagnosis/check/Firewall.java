@@ -39,7 +39,8 @@ for (Node node : exam.nodes()) {
                 .because(rules.stream().map(rule -> chain + ": " + rule.text()).distinct().toList())
                 .because("that hits the way to " + Words.all(rules.stream().map(rule -> exam.cluster().title(rule.node())).distinct().toList()));
         links.forEach(link -> draft.explains(Subject.link(node.id(), link)));
-        draft.remedy("Let the cluster's datagrams pass, and make that last in the firewall's configuration.", exam.commands().on(node.id(), pass(node.facts(), rules)));
+        boolean isOurs = rules.getFirst().table().equals("quorate") || rules.getFirst().chain().equals("QUORATE");
+draft.remedy("Let the cluster's datagrams pass, and make that last " + (isOurs ? "by 'quorate firewall --apply' there." : "in the firewall's configuration."), exam.commands().on(node.id(), pass(node.facts(), rules)));
     });
 }
     }

@@ -9,6 +9,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Conf;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.Tree;
 import org.quorate.diagnosis.fact.Unit;
 import org.quorate.diagnosis.fact.Words;
 
@@ -26,7 +27,12 @@ public final class Commands {
             return command;
         }
         // scp may have to ask about a host's key
-        return "ssh " + (command.contains("scp ") ? "-t " : "") + Words.quoted("root@" + address(node)) + ' ' + Words.quoted(command);
+        return "ssh " + (command.contains("scp ") ? "-t " : "") + (isMountSilent(node) ? "-o PubkeyAuthentication=no " : "") + Words.quoted("root@" + address(node)) + ' ' + Words.quoted(command);
+    }
+
+    /** Root's authorized_keys is in /etc/pve, and sshd would wait for that. */
+    private boolean isMountSilent(long node) {
+        return cluster.node(node).map(each -> each.facts().tree()).filter(tree -> tree.state() == Tree.State.SILENT).isPresent();
     }
 
     private String address(long node) {
