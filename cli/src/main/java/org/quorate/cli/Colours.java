@@ -11,11 +11,15 @@ final class Colours {
         never
     }
 
-    @Option(names = "--color", paramLabel = "WHEN", description = "auto (on a terminal, unless NO_COLOR is set), always or never.")
+    @Option(
+            names = "--color",
+            paramLabel = "WHEN",
+            description = "auto (on a terminal, unless NO_COLOR is set), always or never.")
     private When when = When.auto;
 
     boolean areOn() {
-        boolean isUnwanted = !System.getenv().getOrDefault("NO_COLOR", "").isEmpty() || "dumb".equals(System.getenv("TERM"));
+        boolean isUnwanted =
+                !System.getenv().getOrDefault("NO_COLOR", "").isEmpty() || "dumb".equals(System.getenv("TERM"));
         return when == When.always || (when == When.auto && !isUnwanted && Repetition.isTerminal());
     }
 }

@@ -74,15 +74,23 @@ public final class CommandTraining {
 
     /** On the node beside the socket, if there is one: it has to be done in five seconds, most of which loading would take. */
     private static void trainDoctor(List<String> options) {
-        Path node = Path.of(options.isEmpty() ? "/" : options.getLast()).toAbsolutePath().resolveSibling("node");
+        Path node = Path.of(options.isEmpty() ? "/" : options.getLast())
+                .toAbsolutePath()
+                .resolveSibling("node");
         Gatherer gatherer = new Gatherer(new Site(
                 node.resolveSibling("corosync.conf"),
                 node,
                 node,
-                new Site.Practice("node2", node.resolveSibling(LocalNode.CLIENT_SOCKETS), node.resolveSibling("state"), Map::of)));
-        ClusterFacts cluster = new PracticeSurvey(new TreeMap<>(Map.of(2L, gatherer)), 2, "").take(Duration.ofSeconds(20));
+                new Site.Practice(
+                        "node2",
+                        node.resolveSibling(LocalNode.CLIENT_SOCKETS),
+                        node.resolveSibling("state"),
+                        Map::of)));
+        ClusterFacts cluster =
+                new PracticeSurvey(new TreeMap<>(Map.of(2L, gatherer)), 2, "").take(Duration.ofSeconds(20));
         Report report = Doctor.examine(cluster, true);
-        System.out.println(DiagnosisJson.report(report) + new DoctorText(true).of(cluster, report, true) + Story.of(cluster));
+        System.out.println(
+                DiagnosisJson.report(report) + new DoctorText(true).of(cluster, report, true) + Story.of(cluster));
         ClusterFacts _ = new ServedSurvey(node, false, _ -> cluster).take(Duration.ZERO);
         MachineSurvey.rehearse(cluster.own().facts());
         Main.execute("doctor", "--help");

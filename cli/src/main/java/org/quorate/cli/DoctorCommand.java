@@ -15,8 +15,9 @@ import picocli.CommandLine.Option;
 /** {@code quorate doctor}. */
 @Command(
         name = "doctor",
-        description = "What is wrong, why we think so, and what to do, the most urgent first. Asks the other nodes, too, and takes 5 s at most."
-                + " Exit status 0 well, 1 warnings or unknown, 2 failures.")
+        description =
+                "What is wrong, why we think so, and what to do, the most urgent first. Asks the other nodes, too, and takes 5 s at most."
+                        + " Exit status 0 well, 1 warnings or unknown, 2 failures.")
 final class DoctorCommand implements Callable<Integer> {
     private static final int WARNINGS = 1;
     private static final int FAILURES = 2;
@@ -30,7 +31,10 @@ final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private final Colours colours = new Colours();
 
-    @Option(names = "--cluster", description = "Every node has to answer, and gets a line. Else one that cannot be asked is only listed as unknown.")
+    @Option(
+            names = "--cluster",
+            description =
+                    "Every node has to answer, and gets a line. Else one that cannot be asked is only listed as unknown.")
     private boolean cluster;
 
     @Option(names = "--local", description = "Ask no other node.")
@@ -59,7 +63,10 @@ final class DoctorCommand implements Callable<Integer> {
 
     private int show(ClusterFacts found) {
         Report report = Doctor.examine(found, cluster);
-        System.out.print(json ? DiagnosisJson.report(report) + "\n" : new DoctorText(colours.areOn()).of(found, report, cluster));
+        System.out.print(
+                json
+                        ? DiagnosisJson.report(report) + "\n"
+                        : new DoctorText(colours.areOn()).of(found, report, cluster));
         return switch (report.status()) {
             case WELL -> ExitCode.OK;
             case UNKNOWN, WARNING -> WARNINGS;

@@ -19,7 +19,9 @@ final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure {
-        List<Check> checks = Doctor.checks().stream().sorted(Comparator.comparing(Check::code)).toList();
+        List<Check> checks = Doctor.checks().stream()
+                .sorted(Comparator.comparing(Check::code))
+                .toList();
         if (code == null) {
             checks.forEach(check -> System.out.printf("%-14s %s%n", check.code(), check.title()));
             return ExitCode.OK;
@@ -28,7 +30,9 @@ final class ExplainCommand implements Callable<Integer> {
         Check check = checks.stream()
                 .filter(each -> each.code().equals(wanted) || each.code().equals("QR-" + wanted))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "there is no code '" + Words.printable(wanted) + "'; 'quorate explain' lists all"));
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.USAGE,
+                        "there is no code '" + Words.printable(wanted) + "'; 'quorate explain' lists all"));
         System.out.println(check.code() + "  " + check.title() + "\n\n" + check.explanation());
         return ExitCode.OK;
     }

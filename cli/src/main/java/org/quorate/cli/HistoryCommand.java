@@ -26,7 +26,10 @@ final class HistoryCommand implements Callable<Integer> {
     @Mixin
     private final Colours colours = new Colours();
 
-    @Option(names = "--since", paramLabel = "AGE", description = "How far back, such as 90s, 30m, 12h or 7d (default ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--since",
+            paramLabel = "AGE",
+            description = "How far back, such as 90s, 30m, 12h or 7d (default ${DEFAULT-VALUE}).")
     private String since = "24h";
 
     @Option(names = "--local", description = "Ask no other node.")
@@ -39,13 +42,19 @@ final class HistoryCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure {
         Duration age = age(since);
         ClusterFacts cluster = patient.survey(!local).take(patient.nextBudget());
-        List<Story.Entry> entries = Story.of(cluster).stream().filter(entry -> cluster.nowMs() - entry.atMs() <= age.toMillis()).toList();
+        List<Story.Entry> entries = Story.of(cluster).stream()
+                .filter(entry -> cluster.nowMs() - entry.atMs() <= age.toMillis())
+                .toList();
         Map<Long, String> missing = Story.missing(cluster);
         if (json) {
             System.out.println(DiagnosisJson.history(entries, List.copyOf(missing.keySet())));
         } else {
-            missing.forEach((id, why) -> System.err.println(Words.printable("quorate: the part of " + cluster.title(id) + " is unknown: " + why)));
-            System.out.print(entries.isEmpty() ? "Nothing is recorded for the last " + since + ".\n" : new DoctorText(colours.areOn()).story(entries, cluster.nowMs()));
+            missing.forEach((id, why) -> System.err.println(
+                    Words.printable("quorate: the part of " + cluster.title(id) + " is unknown: " + why)));
+            System.out.print(
+                    entries.isEmpty()
+                            ? "Nothing is recorded for the last " + since + ".\n"
+                            : new DoctorText(colours.areOn()).story(entries, cluster.nowMs()));
         }
         return missing.containsKey(cluster.own().id()) ? ExitCode.ERROR : ExitCode.OK;
     }
@@ -53,7 +62,9 @@ final class HistoryCommand implements Callable<Integer> {
     private static Duration age(String text) throws CommandFailure {
         Matcher age = AGE.matcher(text);
         if (!age.matches()) {
-            throw new CommandFailure(ExitCode.USAGE, "--since takes a number with s, m, h or d, such as 12h; not '" + Words.printable(text) + '\'');
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--since takes a number with s, m, h or d, such as 12h; not '" + Words.printable(text) + '\'');
         }
         return Duration.parse((age.group(2).equals("d") ? "P" : "PT") + text);
     }

@@ -211,7 +211,8 @@ public final class Main implements Runnable {
     private static CommandLine commandLine(String name) {
         CommandLine line = new CommandLine(new Main());
         List<Class<?>> named = COMMANDS.stream()
-                .filter(command -> command != HelpCommand.class && command.getAnnotation(Command.class).name().equals(name))
+                .filter(command -> command != HelpCommand.class
+                        && command.getAnnotation(Command.class).name().equals(name))
                 .toList();
         (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
         line.setExecutionExceptionHandler((exception, command, result) -> switch (exception) {

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -33,13 +31,15 @@ final class Patient {
     @Option(
             names = "--node",
             paramLabel = "N",
-            description = "As node N of the local cluster made by 'quorate up'. Default: the machine's own node if it belongs to a cluster.")
+            description =
+                    "As node N of the local cluster made by 'quorate up'. Default: the machine's own node if it belongs to a cluster.")
     private @Nullable Integer node;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The machine's corosync.conf, if its engine is started with another than /etc/corosync/corosync.conf.")
+            description =
+                    "The machine's corosync.conf, if its engine is started with another than /etc/corosync/corosync.conf.")
     private @Nullable Path conf;
 
     @Mixin
@@ -58,7 +58,12 @@ final class Patient {
     Survey survey(boolean asksOthers) throws CommandFailure {
         Gatherer gatherer = gatherer();
         if (!gatherers.isEmpty()) {
-            return new PracticeSurvey(gatherers, ownId, local.isChosen() ? " --dir " + Words.quoted(local.directory().toString()) : "");
+            return new PracticeSurvey(
+                    gatherers,
+                    ownId,
+                    local.isChosen()
+                            ? " --dir " + Words.quoted(local.directory().toString())
+                            : "");
         }
         Survey direct = new MachineSurvey(gatherer, asksOthers);
         return conf == null ? new ServedSurvey(SurveyServer.SOCKET, asksOthers, direct) : direct;
@@ -67,13 +72,17 @@ final class Patient {
     /** Of the node that asks. */
     Gatherer gatherer() throws CommandFailure {
         if (own == null) {
-            own = isPractice() ? ofPlayground() : new Gatherer(conf == null ? Site.machine() : Site.machine(conf.toAbsolutePath()));
+            own = isPractice()
+                    ? ofPlayground()
+                    : new Gatherer(conf == null ? Site.machine() : Site.machine(conf.toAbsolutePath()));
         }
         return own;
     }
 
     private boolean isPractice() throws CommandFailure {
-        return node != null || local.isChosen() || (conf == null && !MachineCluster.here().exists() && local.openPlayground() != null);
+        return node != null
+                || local.isChosen()
+                || (conf == null && !MachineCluster.here().exists() && local.openPlayground() != null);
     }
 
     private Gatherer ofPlayground() throws CommandFailure {
@@ -90,7 +99,11 @@ final class Patient {
             node.files().process().ifPresent(process -> running.put(Program.FILES, process.pid()));
             return running;
         };
-        return new Site(node.configuration(), node.files().mount(), node.files().database(), new Site.Practice(node.name(), node.clientSockets(), node.state(), pids));
+        return new Site(
+                node.configuration(),
+                node.files().mount(),
+                node.files().database(),
+                new Site.Practice(node.name(), node.clientSockets(), node.state(), pids));
     }
 
     /** For asking, so that the answer is there within five seconds: the first one of the process's start. */

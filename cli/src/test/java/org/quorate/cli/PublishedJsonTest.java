@@ -28,16 +28,16 @@ import org.quorate.cli.report.JsonDocument;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.QuorumStatus;
+import org.quorate.diagnosis.DiagnosisJson;
+import org.quorate.diagnosis.Report;
 import org.quorate.diagnosis.advice.Measurements;
 import org.quorate.diagnosis.advice.TimeoutAdvice;
 import org.quorate.diagnosis.fact.Settings;
-import org.quorate.management.firewall.Dialect;
-import org.quorate.diagnosis.DiagnosisJson;
-import org.quorate.diagnosis.Report;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.history.Story;
+import org.quorate.management.firewall.Dialect;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
@@ -156,9 +156,13 @@ final class PublishedJsonTest {
     }
 
     private void addWhatNeedsASickCluster() throws IOException {
-        Function<Severity, List<Finding>> one = severity -> List.of(new Finding("QR-LINK-001", severity, Stage.NETWORK, 0, "a", List.of("b"), "c", ""));
-        add(DiagnosisJson.report(new Report(Report.Status.FAILURE, one.apply(Severity.FAILURE), one.apply(Severity.NOTE), List.of("d"))).toString());
-        add(DiagnosisJson.history(List.of(new Story.Entry(1, Severity.NOTE, List.of(1L), "e")), List.of(2L)).toString());
+        Function<Severity, List<Finding>> one =
+                severity -> List.of(new Finding("QR-LINK-001", severity, Stage.NETWORK, 0, "a", List.of("b"), "c", ""));
+        add(DiagnosisJson.report(new Report(
+                        Report.Status.FAILURE, one.apply(Severity.FAILURE), one.apply(Severity.NOTE), List.of("d")))
+                .toString());
+        add(DiagnosisJson.history(List.of(new Story.Entry(1, Severity.NOTE, List.of(1L), "e")), List.of(2L))
+                .toString());
     }
 
     private void run(String... command) throws IOException {

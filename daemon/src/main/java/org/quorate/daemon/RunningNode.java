@@ -118,7 +118,12 @@ final class RunningNode implements AutoCloseable {
         readiness.add(signals.fd(), Epoll.IN, conditions -> onSignals(signals.drain(), node, clock, log, recordings));
         ReadingPace pace = new ReadingPace(node, List.of(clients));
         NodeLoop loop = new NodeLoop(
-                epoll, readiness, node, sockets, clock, List.of(operations, clients, pace, new HeapRelease(), new TokenTimes(node::stats, log::remember)));
+                epoll,
+                readiness,
+                node,
+                sockets,
+                clock,
+                List.of(operations, clients, pace, new HeapRelease(), new TokenTimes(node::stats, log::remember)));
         linkEvents.connect(loop);
         DaemonInfo info = new DaemonInfo(
                 Version.PRODUCT,

@@ -41,8 +41,9 @@ final class TokenTimes implements LoopPart {
         rotations.accept(number(now, "mtt_rx_token"));
         if (rotations.getCount() == LOOKS) {
             long total = number(now, "mcast_retx");
-            history.accept("Token rotation: " + Math.round(rotations.getAverage()) + " ms on average, " + rotations.getMax() + " ms in the worst minute; "
-                    + (total < sentAgain ? total : total - sentAgain) + " packets were sent again");
+            history.accept("Token rotation: " + Math.round(rotations.getAverage()) + " ms on average, "
+                    + rotations.getMax() + " ms in the worst minute; " + (total < sentAgain ? total : total - sentAgain)
+                    + " packets were sent again");
             sentAgain = total;
             rotations = new LongSummaryStatistics();
         }

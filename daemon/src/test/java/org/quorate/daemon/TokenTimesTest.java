@@ -15,13 +15,18 @@ class TokenTimesTest {
         List<String> history = new ArrayList<>();
         AtomicInteger looks = new AtomicInteger();
         TokenTimes times = new TokenTimes(
-                _ -> Map.of("stats.srp.mtt_rx_token", CmapValue.u32(looks.incrementAndGet()), "stats.srp.mcast_retx", CmapValue.u64(3L * looks.get())),
+                _ -> Map.of(
+                        "stats.srp.mtt_rx_token",
+                        CmapValue.u32(looks.incrementAndGet()),
+                        "stats.srp.mcast_retx",
+                        CmapValue.u64(3L * looks.get())),
                 history::add);
         for (long second = 0; second <= 1200; second++) {
             times.afterInputs(second * 1_000_000_000);
         }
-        assertThat(history).containsExactly(
-                "Token rotation: 6 ms on average, 10 ms in the worst minute; 30 packets were sent again",
-                "Token rotation: 16 ms on average, 20 ms in the worst minute; 30 packets were sent again");
+        assertThat(history)
+                .containsExactly(
+                        "Token rotation: 6 ms on average, 10 ms in the worst minute; 30 packets were sent again",
+                        "Token rotation: 16 ms on average, 20 ms in the worst minute; 30 packets were sent again");
     }
 }

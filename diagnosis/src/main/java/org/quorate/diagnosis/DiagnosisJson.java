@@ -28,7 +28,8 @@ public final class DiagnosisJson {
                     .put("node_id", finding.node() == 0 ? null : Long.valueOf(finding.node()))
                     .put("headline", finding.headline());
             finding.evidence().forEach(json.putArray("evidence")::add);
-            json.put("advice", finding.advice()).put("command", finding.command().isEmpty() ? null : finding.command());
+            json.put("advice", finding.advice())
+                    .put("command", finding.command().isEmpty() ? null : finding.command());
         }
     }
 
@@ -37,7 +38,10 @@ public final class DiagnosisJson {
         ObjectNode json = begin("quorate.history");
         ArrayNode all = json.putArray("entries");
         for (Story.Entry entry : entries) {
-            ObjectNode each = all.addObject().put("time_ms", entry.atMs()).put("severity", lower(entry.severity())).put("text", entry.text());
+            ObjectNode each = all.addObject()
+                    .put("time_ms", entry.atMs())
+                    .put("severity", lower(entry.severity()))
+                    .put("text", entry.text());
             entry.nodes().forEach(each.putArray("node_ids")::add);
         }
         missing.forEach(json.putArray("missing_node_ids")::add);

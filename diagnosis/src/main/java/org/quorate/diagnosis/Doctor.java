@@ -50,7 +50,8 @@ public final class Doctor {
                 isComplete = false;
             }
         }
-        Map<Boolean, List<Finding>> isNote = exam.findings().stream().collect(Collectors.partitioningBy(each -> each.severity() == Severity.NOTE));
+        Map<Boolean, List<Finding>> isNote =
+                exam.findings().stream().collect(Collectors.partitioningBy(each -> each.severity() == Severity.NOTE));
         List<Finding> findings = isNote.getOrDefault(false, List.of());
         Report.Status status;
         if (findings.isEmpty()) {
@@ -94,14 +95,19 @@ public final class Doctor {
     }
 
     private static List<String> classFiles() throws IOException, URISyntaxException {
-        Path home = Path.of(Doctor.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path home = Path.of(
+                Doctor.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         if (Files.isDirectory(home)) {
             try (Stream<Path> files = Files.list(home.resolve(CHECKS))) {
                 return files.map(file -> String.valueOf(file.getFileName())).toList();
             }
         }
         try (JarFile jar = new JarFile(home.toFile())) {
-            return jar.stream().map(JarEntry::getName).filter(name -> name.startsWith(CHECKS + '/')).map(name -> name.substring(CHECKS.length() + 1)).toList();
+            return jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(name -> name.startsWith(CHECKS + '/'))
+                    .map(name -> name.substring(CHECKS.length() + 1))
+                    .toList();
         }
     }
 }

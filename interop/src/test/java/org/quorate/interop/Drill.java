@@ -23,7 +23,8 @@ record Drill(String name, int machine, String finding, List<String> runs, String
         String chosen = System.getProperty("interop.drills");
         List<Drill> drills = new ArrayList<>();
         try (Stream<Path> files = Files.list(HOME)) {
-            for (Path file : files.filter(each -> !each.endsWith("common.sh")).sorted().toList()) {
+            for (Path file :
+                    files.filter(each -> !each.endsWith("common.sh")).sorted().toList()) {
                 String text = Files.readString(file);
                 drills.add(new Drill(
                         String.valueOf(file.getFileName()).replace(".sh", ""),
@@ -33,11 +34,18 @@ record Drill(String name, int machine, String finding, List<String> runs, String
                         Files.readString(HOME.resolve("common.sh")) + text));
             }
         }
-        return drills.stream().filter(drill -> chosen == null ? drill.runs.contains(run) : drill.name.matches(chosen)).toList();
+        return drills.stream()
+                .filter(drill -> chosen == null ? drill.runs.contains(run) : drill.name.matches(chosen))
+                .toList();
     }
 
     private static String header(String text, String name) {
-        return Pattern.compile("(?m)^# " + name + ": (.*)$").matcher(text).results().findFirst().orElseThrow().group(1);
+        return Pattern.compile("(?m)^# " + name + ": (.*)$")
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     /** The line for a shell that runs one of its functions. */

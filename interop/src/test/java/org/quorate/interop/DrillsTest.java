@@ -15,13 +15,17 @@ class DrillsTest extends DoctorStory {
         // until the third has its vote, two nodes do have no margin
         formCluster(() -> assertThat(codes(doctor(one))).isSubsetOf("QR-QUORUM-004"));
         room.all().forEach(this::awaitHealth);
-        assertThat(one.output("until quorate doctor --cluster >/tmp/said; do sleep 1; done; cat /tmp/said")).contains("pvhp3 (node 3)", "4 of 4 links up");
+        assertThat(one.output("until quorate doctor --cluster >/tmp/said; do sleep 1; done; cat /tmp/said"))
+                .contains("pvhp3 (node 3)", "4 of 4 links up");
     }
 
     @Test
     @Order(2)
     void norIsLoadNorARestart() {
-        room.all().forEach(machine -> machine.output("systemd-run --unit load sh -c 'while :; do head -c 100000 /dev/zero >/etc/pve/load-$(hostname); done'"));
+        room.all()
+                .forEach(
+                        machine -> machine.output(
+                                "systemd-run --unit load sh -c 'while :; do head -c 100000 /dev/zero >/etc/pve/load-$(hostname); done'"));
         JsonNode loaded = doctor(two);
         room.all().forEach(machine -> machine.output("systemctl stop load"));
         assertThat(codes(loaded)).as("%s", loaded).isEmpty();
@@ -30,7 +34,10 @@ class DrillsTest extends DoctorStory {
         JsonNode restarting = doctor(one);
         assertThat(codes(restarting)).as("%s", restarting).isEmpty();
         awaitHealth(one);
-        assertThat(two.output("quorate history")).contains("The engine was stopped on pvhp3.", "pvhp1 and pvhp2 went on without pvhp3, which had left in order");
+        assertThat(two.output("quorate history"))
+                .contains(
+                        "The engine was stopped on pvhp3.",
+                        "pvhp1 and pvhp2 went on without pvhp3, which had left in order");
     }
 
     @Test

@@ -48,7 +48,8 @@ class ManyNodesTest extends InteropTest {
             assertNoFinding(cluster.node(1));
             CpgClient sender = cluster.joinGroupByLibcpg("load", 1, count).getFirst();
             sender.flood(FLOOD_MILLIS, 1400);
-            assertThat(doctor(cluster.node(2)).path("findings").findValuesAsText("code")).isSubsetOf(CLEAR_TEXT);
+            assertThat(doctor(cluster.node(2)).path("findings").findValuesAsText("code"))
+                    .isSubsetOf(CLEAR_TEXT);
             for (ClusterNode node : cluster.nodes()) {
                 List<Membership> later = Histories.after(node, ring);
                 assertThat(later).as("memberships of %s", node).isEmpty();
@@ -61,15 +62,24 @@ class ManyNodesTest extends InteropTest {
     private static void assertNoFinding(ClusterNode node) {
         Deadline.seconds(90).await("the doctor to see the ring", () -> {
             JsonNode report = doctor(node);
-            assertThat(report.path("findings").findValuesAsText("code")).as("%s", report).isSubsetOf(CLEAR_TEXT);
+            assertThat(report.path("findings").findValuesAsText("code"))
+                    .as("%s", report)
+                    .isSubsetOf(CLEAR_TEXT);
             return !report.path("unknown").toString().contains("engine's state");
         });
     }
 
     private static JsonNode doctor(ClusterNode node) {
-        List<String> words = JavaCommand.of("org.quorate.cli.Main", "doctor", "--json", "--local", "--config", node.config().toString());
+        List<String> words = JavaCommand.of(
+                "org.quorate.cli.Main",
+                "doctor",
+                "--json",
+                "--local",
+                "--config",
+                node.config().toString());
         try {
-            return new ObjectMapper().readTree(node.run(words.toArray(String[]::new)).stdout());
+            return new ObjectMapper()
+                    .readTree(node.run(words.toArray(String[]::new)).stdout());
         } catch (JsonProcessingException e) {
             throw new AssertionError(e);
         }

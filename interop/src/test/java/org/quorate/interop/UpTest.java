@@ -109,9 +109,13 @@ class UpTest extends LocalClusterTest {
                 "the doctor to say what to do",
                 () -> quorate("doctor"),
                 outcome -> outcome.exit() == 2
-                        && outcome.stdout().startsWith("FAILURE  the engine of node2 (node 2) does not run [QR-SVC-001]")
+                        && outcome.stdout()
+                                .startsWith("FAILURE  the engine of node2 (node 2) does not run [QR-SVC-001]")
                         && outcome.stdout().contains(" quorate start 3 --dir " + cluster + '\n'));
-        await("the history to tell it", () -> quorate("history"), outcome -> outcome.stdout().contains("node1 lost quorum"));
+        await(
+                "the history to tell it",
+                () -> quorate("history"),
+                outcome -> outcome.stdout().contains("node1 lost quorum"));
 
         succeed("start", "2");
         succeed("start", "3");

@@ -22,9 +22,11 @@ final class DoctorService {
 
     static void start(Gatherer gatherer, boolean isForAllUsers, Operator log) {
         try {
-            var _ = new SurveyServer(asksOthers -> new MachineSurvey(gatherer, asksOthers), log::warn).listen(SurveyServer.SOCKET, isForAllUsers);
+            var _ = new SurveyServer(asksOthers -> new MachineSurvey(gatherer, asksOthers), log::warn)
+                    .listen(SurveyServer.SOCKET, isForAllUsers);
         } catch (IOException e) {
-            log.warn("'quorate doctor' has to look for itself, for " + SurveyServer.SOCKET + " cannot be made: " + e.getMessage());
+            log.warn("'quorate doctor' has to look for itself, for " + SurveyServer.SOCKET + " cannot be made: "
+                    + e.getMessage());
         }
         Thread.ofPlatform().daemon().name("rehearsal").start(() -> rehearse(log));
     }

@@ -34,7 +34,9 @@ public final class DoctorText {
     /** @param withNodes a line for each node first */
     public String of(ClusterFacts cluster, Report report, boolean withNodes) {
         if (withNodes) {
-            cluster.answers().forEach(answer -> line(Words.printable("%-24s %s".formatted(cluster.title(answer.id()), state(cluster, answer)))));
+            cluster.answers()
+                    .forEach(answer -> line(
+                            Words.printable("%-24s %s".formatted(cluster.title(answer.id()), state(cluster, answer)))));
             line("");
         }
         Stream.concat(report.findings().stream(), report.notes().stream()).forEach(this::finding);
@@ -56,11 +58,13 @@ public final class DoctorText {
             return facts.unknown().containsKey(NodeFacts.RING) ? "unknown" : "no engine";
         }
         return "ring " + ring.id() + " of " + ring.members().size() + (ring.quorate() ? ", quorate, " : ", no quorum, ")
-                + ring.links().stream().filter(Link::connected).count() + " of " + Words.count(ring.links().size(), "link") + " up";
+                + ring.links().stream().filter(Link::connected).count() + " of "
+                + Words.count(ring.links().size(), "link") + " up";
     }
 
     private void finding(Finding finding) {
-        line(painted(finding.severity(), "%-8s".formatted(finding.severity())) + ' ' + finding.headline() + " [" + finding.code() + ']');
+        line(painted(finding.severity(), "%-8s".formatted(finding.severity())) + ' ' + finding.headline() + " ["
+                + finding.code() + ']');
         String label = "why: ";
         for (String evidence : finding.evidence()) {
             line(INDENT + label + evidence);
@@ -74,12 +78,19 @@ public final class DoctorText {
     }
 
     private static String summary(ClusterFacts cluster, Report report) {
-        long failures = report.findings().stream().filter(each -> each.severity() == Severity.FAILURE).count();
-        String looked = Words.count(Doctor.checks().size(), "check") + " on " + cluster.nodes().size() + " of " + Words.count(cluster.answers().size(), "node");
+        long failures = report.findings().stream()
+                .filter(each -> each.severity() == Severity.FAILURE)
+                .count();
+        String looked = Words.count(Doctor.checks().size(), "check") + " on "
+                + cluster.nodes().size() + " of "
+                + Words.count(cluster.answers().size(), "node");
         if (!report.findings().isEmpty()) {
-            return Words.count(failures, "failure") + ", " + Words.count(report.findings().size() - failures, "warning") + " (" + looked + "). More: quorate explain " + report.findings().getFirst().code();
+            return Words.count(failures, "failure") + ", "
+                    + Words.count(report.findings().size() - failures, "warning") + " (" + looked
+                    + "). More: quorate explain " + report.findings().getFirst().code();
         }
-        return (report.unknown().isEmpty() ? "All is well" : "Nothing wrong was found, but not all could be seen") + " (" + looked + ").";
+        return (report.unknown().isEmpty() ? "All is well" : "Nothing wrong was found, but not all could be seen")
+                + " (" + looked + ").";
     }
 
     /** Under a line for each day. */
@@ -92,7 +103,12 @@ public final class DoctorText {
                 line(DateTimeFormatter.ofPattern("EEEE, uuuu-MM-dd", Locale.US).format(at));
             }
             String mark = entry.severity() == Severity.NOTE ? " " : painted(entry.severity(), "!");
-            line("  %s  %11s %s %s".formatted(DateTimeFormatter.ofPattern("HH:mm:ss").format(at), Words.duration(nowMs - entry.atMs()) + " ago", mark, entry.text()));
+            line("  %s  %11s %s %s"
+                    .formatted(
+                            DateTimeFormatter.ofPattern("HH:mm:ss").format(at),
+                            Words.duration(nowMs - entry.atMs()) + " ago",
+                            mark,
+                            entry.text()));
         }
         return text.toString();
     }

@@ -27,11 +27,15 @@ final class HistoryFile {
 
     private static final int MAX_REMEMBERED = 256;
     private static final int MAX_TEXT = 1000;
-    private static final Pattern OF_LINKS = Pattern.compile("(link|rx): host: .* is (up|down)|pmtud: PMTUD link change.*");
+    private static final Pattern OF_LINKS =
+            Pattern.compile("(link|rx): host: .* is (up|down)|pmtud: PMTUD link change.*");
     /** Each ring has these, and they say what the line of its membership does. */
-    private static final Pattern NEEDLESS =
-            Pattern.compile("(Sync (members|joined|left)|Members\\[|Completed service sync|Service engine|Retransmit List|host: host:).*", Pattern.DOTALL);
-    private static final Pattern ALWAYS = Pattern.compile("A (new membership|processor failed).*|This node is within.*|Failed to receive the leave.*");
+    private static final Pattern NEEDLESS = Pattern.compile(
+            "(Sync (members|joined|left)|Members\\[|Completed service sync|Service engine|Retransmit List|host: host:).*",
+            Pattern.DOTALL);
+
+    private static final Pattern ALWAYS = Pattern.compile(
+            "A (new membership|processor failed).*|This node is within.*|Failed to receive the leave.*");
 
     private final Path file;
     private final Map<String, Long> lastWrittenMs = new HashMap<>();
@@ -53,7 +57,9 @@ final class HistoryFile {
         }
         String text = event.text().strip();
         boolean isOfLink = OF_LINKS.matcher(text).matches();
-        boolean isWorthIt = isOfLink || (event.level().isShownAt(Level.NOTICE) && !NEEDLESS.matcher(text).matches());
+        boolean isWorthIt = isOfLink
+                || (event.level().isShownAt(Level.NOTICE)
+                        && !NEEDLESS.matcher(text).matches());
         if (isWorthIt && (isOfLink || ALWAYS.matcher(text).matches() || isNew(wallMillis, text))) {
             write(wallMillis, event.level(), text);
         }
@@ -63,7 +69,9 @@ final class HistoryFile {
     private boolean isNew(long wallMillis, String text) {
         lastWrittenMs.values().removeIf(then -> Math.abs(wallMillis - then) >= REPEAT_MS);
         return lastWrittenMs.size() < MAX_REMEMBERED
-                && lastWrittenMs.putIfAbsent(text.replaceAll("(?<=size |@|: |in |for )\\d+(\\.\\d+)?(?=[ )])", ""), wallMillis) == null;
+                && lastWrittenMs.putIfAbsent(
+                                text.replaceAll("(?<=size |@|: |in |for )\\d+(\\.\\d+)?(?=[ )])", ""), wallMillis)
+                        == null;
     }
 
     private void write(long wallMillis, Level level, String text) throws IOException {
@@ -75,7 +83,11 @@ final class HistoryFile {
         String begin = isAtLineStart || size == 0 ? "" : "\n";
         String line = text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("\\R", " ");
         isAtLineStart = false;
-        Files.write(file, (begin + wallMillis + ' ' + level.word() + ' ' + line + '\n').getBytes(UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.write(
+                file,
+                (begin + wallMillis + ' ' + level.word() + ' ' + line + '\n').getBytes(UTF_8),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
         isAtLineStart = true;
     }
 }

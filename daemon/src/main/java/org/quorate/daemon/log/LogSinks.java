@@ -179,7 +179,8 @@ public final class LogSinks implements NodeLog, AutoCloseable {
                 toHistory(line.wallMillis, line.event);
             }
             case Item.Keep keep -> history = keep.history;
-            case Item.Remember line -> toHistory(line.wallMillis, new LogEvent(0, Subsystem.MAIN, Level.NOTICE, line.text, List.of()));
+            case Item.Remember line ->
+                toHistory(line.wallMillis, new LogEvent(0, Subsystem.MAIN, Level.NOTICE, line.text, List.of()));
             case Item.Apply apply -> {
                 flush();
                 closeFiles();
@@ -219,7 +220,14 @@ public final class LogSinks implements NodeLog, AutoCloseable {
             }
         } catch (IOException e) {
             if (!hasHistoryFailed) {
-                writeLine(wallMillis, new LogEvent(0, Subsystem.MAIN, Level.WARNING, "The history cannot be written: " + e.getMessage(), List.of()));
+                writeLine(
+                        wallMillis,
+                        new LogEvent(
+                                0,
+                                Subsystem.MAIN,
+                                Level.WARNING,
+                                "The history cannot be written: " + e.getMessage(),
+                                List.of()));
             }
             hasHistoryFailed = true;
         }

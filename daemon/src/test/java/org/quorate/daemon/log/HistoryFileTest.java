@@ -21,16 +21,19 @@ class HistoryFileTest {
     void aRepeatedWarningIsKeptOnceAMinuteAndEachLinkEventAlways(@TempDir Path state) throws IOException {
         HistoryFile history = new HistoryFile(state);
         for (long second = 0; second < 90; second += 45) {
-            history.offer(1000 * second, line(Level.WARNING, "rx: Unable to decrypt packet from 10.0.0.2:5405 (size " + second + ")!"));
+            history.offer(
+                    1000 * second,
+                    line(Level.WARNING, "rx: Unable to decrypt packet from 10.0.0.2:5405 (size " + second + ")!"));
             history.offer(1000 * second, line(Level.INFO, "link: host: 2 link: 0 is down"));
             history.offer(1000 * second, line(Level.INFO, "host: host: 2 (passive) best link: 0 (pri: 1)"));
         }
         history.offer(61_000, line(Level.WARNING, "rx: Unable to decrypt packet from 10.0.0.2:5405 (size 80)!"));
-        assertThat(Files.readAllLines(state.resolve("history"))).containsExactly(
-                "0 warning rx: Unable to decrypt packet from 10.0.0.2:5405 (size 0)!",
-                "0 info link: host: 2 link: 0 is down",
-                "45000 info link: host: 2 link: 0 is down",
-                "61000 warning rx: Unable to decrypt packet from 10.0.0.2:5405 (size 80)!");
+        assertThat(Files.readAllLines(state.resolve("history")))
+                .containsExactly(
+                        "0 warning rx: Unable to decrypt packet from 10.0.0.2:5405 (size 0)!",
+                        "0 info link: host: 2 link: 0 is down",
+                        "45000 info link: host: 2 link: 0 is down",
+                        "61000 warning rx: Unable to decrypt packet from 10.0.0.2:5405 (size 80)!");
     }
 
     @Test

@@ -12,9 +12,9 @@ import org.quorate.diagnosis.finding.Subject;
 
 /** The cluster is being changed. */
 public final class ChangeUnderWay extends Check {
-private static final long SPREADING_MS = 15_000;
-/** The cluster takes a join back after two minutes. */
-private static final long JOINING_MS = 150_000;
+    private static final long SPREADING_MS = 15_000;
+    /** The cluster takes a join back after two minutes. */
+    private static final long JOINING_MS = 150_000;
 
     public ChangeUnderWay() {
         super("QR-JOIN-001", Stage.TRANSITION, "The cluster is being changed", """
@@ -25,35 +25,42 @@ private static final long JOINING_MS = 150_000;
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Tree tree = node.facts().tree();
-    if (tree != null && (isJoining(node, tree) || isSpreading(exam, tree))) {
-        Draft draft = exam.report(Severity.NOTE, 0, tree.joining().isEmpty() ? "the cluster is being changed" : tree.joining() + " is joining");
-        exam.cluster().answers().forEach(each -> draft.explains(Subject.conf(each.id())));
-        tree.settings().nodes().stream().filter(each -> each.name().equals(tree.joining())).forEach(each -> draft.explains(Subject.node(each.id())));
-        if (tree.hasJoinJournal()) {
-            draft.explains(Subject.node(node.id()));
+        for (Node node : exam.nodes()) {
+            Tree tree = node.facts().tree();
+            if (tree != null && (isJoining(node, tree) || isSpreading(exam, tree))) {
+                Draft draft = exam.report(
+                        Severity.NOTE,
+                        0,
+                        tree.joining().isEmpty() ? "the cluster is being changed" : tree.joining() + " is joining");
+                exam.cluster().answers().forEach(each -> draft.explains(Subject.conf(each.id())));
+                tree.settings().nodes().stream()
+                        .filter(each -> each.name().equals(tree.joining()))
+                        .forEach(each -> draft.explains(Subject.node(each.id())));
+                if (tree.hasJoinJournal()) {
+                    draft.explains(Subject.node(node.id()));
+                }
+                draft.remedy("Ask again when that is done.", exam.commands().quorate("doctor"));
+                return;
+            }
         }
-        draft.remedy("Ask again when that is done.", exam.commands().quorate("doctor"));
-        return;
-    }
-}
     }
 
-private static boolean isJoining(Node node, Tree tree) {
-    return (tree.changing() && tree.hasJoinJournal()) || (!tree.joining().isEmpty() && confAgeMs(node) < JOINING_MS);
-}
+    private static boolean isJoining(Node node, Tree tree) {
+        return (tree.changing() && tree.hasJoinJournal())
+                || (!tree.joining().isEmpty() && confAgeMs(node) < JOINING_MS);
+    }
 
-/** The newest file is the tree's, and some node has only just got it. */
-private static boolean isSpreading(Examination exam, Tree tree) {
-    long version = tree.settings().version();
-    return exam.nodes().stream().anyMatch(node -> node.facts().settings().version() < version)
-            && exam.nodes().stream().anyMatch(node -> node.facts().written().version() == version && confAgeMs(node) < SPREADING_MS);
-}
+    /** The newest file is the tree's, and some node has only just got it. */
+    private static boolean isSpreading(Examination exam, Tree tree) {
+        long version = tree.settings().version();
+        return exam.nodes().stream().anyMatch(node -> node.facts().settings().version() < version)
+                && exam.nodes().stream()
+                        .anyMatch(
+                                node -> node.facts().written().version() == version && confAgeMs(node) < SPREADING_MS);
+    }
 
-private static long confAgeMs(Node node) {
-    Conf conf = node.facts().conf();
-    return conf == null ? Long.MAX_VALUE : node.facts().takenMs() - conf.changedMs();
-}
-
+    private static long confAgeMs(Node node) {
+        Conf conf = node.facts().conf();
+        return conf == null ? Long.MAX_VALUE : node.facts().takenMs() - conf.changedMs();
+    }
 }

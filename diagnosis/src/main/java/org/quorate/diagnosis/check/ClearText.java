@@ -9,7 +9,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** The ring is not encrypted. */
 public final class ClearText extends Check {
 
-
     public ClearText() {
         super("QR-CONF-013", Stage.RISK, "The ring is not encrypted", """
                 Whoever can send a datagram to a node can read and forge the cluster's messages, and with them the
@@ -19,14 +18,13 @@ public final class ClearText extends Check {
 
     @Override
     public void examine(Examination exam) {
-Settings settings = exam.cluster().own().facts().settings();
-if (settings.nodes().size() > 1 && !settings.isEncrypted() && !exam.hasFailure()) {
-    exam.report(Severity.WARNING, 0, "the ring is neither encrypted nor authenticated")
-            .because("totem.crypto_hash is none")
-            .remedy("Make a key, copy it to all nodes, and set 'secauth: on' in the section totem everywhere.", "corosync-keygen");
-}
-
+        Settings settings = exam.cluster().own().facts().settings();
+        if (settings.nodes().size() > 1 && !settings.isEncrypted() && !exam.hasFailure()) {
+            exam.report(Severity.WARNING, 0, "the ring is neither encrypted nor authenticated")
+                    .because("totem.crypto_hash is none")
+                    .remedy(
+                            "Make a key, copy it to all nodes, and set 'secauth: on' in the section totem everywhere.",
+                            "corosync-keygen");
+        }
     }
-
-
 }

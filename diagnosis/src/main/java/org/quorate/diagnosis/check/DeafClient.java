@@ -12,7 +12,7 @@ import org.quorate.diagnosis.finding.Subject;
 
 /** A client does not read its messages. */
 public final class DeafClient extends Check {
-private static final long MANY = 100;
+    private static final long MANY = 100;
 
     public DeafClient() {
         super("QR-CLIENT-001", Stage.SYMPTOM, "A client does not read its messages", """
@@ -23,18 +23,22 @@ private static final long MANY = 100;
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Ring ring = node.facts().ring();
-    for (Ring.Client client : ring == null ? List.<Ring.Client>of() : ring.clients()) {
-        if (client.queued() > MANY && !(client.name().equals(Program.FILES) && exam.isExplained(Subject.files(node.id())))) {
-            exam.report(Severity.WARNING, node.id(), client.name() + " (process " + client.pid() + ") on " + node + " does not read its messages")
-                    .because(client.queued() + " wait for it in the engine")
-                    .remedy("If it is paused, let it go on. Else restart it.", exam.commands().on(node.id(), "kill -CONT " + Math.max(2, client.pid())));
+        for (Node node : exam.nodes()) {
+            Ring ring = node.facts().ring();
+            for (Ring.Client client : ring == null ? List.<Ring.Client>of() : ring.clients()) {
+                if (client.queued() > MANY
+                        && !(client.name().equals(Program.FILES) && exam.isExplained(Subject.files(node.id())))) {
+                    exam.report(
+                                    Severity.WARNING,
+                                    node.id(),
+                                    client.name() + " (process " + client.pid() + ") on " + node
+                                            + " does not read its messages")
+                            .because(client.queued() + " wait for it in the engine")
+                            .remedy(
+                                    "If it is paused, let it go on. Else restart it.",
+                                    exam.commands().on(node.id(), "kill -CONT " + Math.max(2, client.pid())));
+                }
+            }
         }
     }
-}
-
-    }
-
-
 }

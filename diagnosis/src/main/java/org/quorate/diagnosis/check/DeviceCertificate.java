@@ -12,7 +12,7 @@ import org.quorate.diagnosis.finding.Stage;
 
 /** A quorum device's certificate is near its end. */
 public final class DeviceCertificate extends Check {
-private static final Duration SOON = Duration.ofDays(30);
+    private static final Duration SOON = Duration.ofDays(30);
 
     public DeviceCertificate() {
         super("QR-DEV-003", Stage.RISK, "A quorum device's certificate is near its end", """
@@ -23,17 +23,24 @@ private static final Duration SOON = Duration.ofDays(30);
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    QuorumDevice device = node.facts().device();
-    long leftMs = device == null || device.certificateEndsMs() == 0 ? Long.MAX_VALUE : device.certificateEndsMs() - node.facts().takenMs();
-    if (device != null && leftMs < SOON.toMillis()) {
-        exam.report(leftMs < 0 ? Severity.FAILURE : Severity.WARNING, node.id(), "the certificate of the quorum device on " + node + (leftMs < 0 ? " has ended" : " ends in " + Words.duration(leftMs)))
-                .because("it is valid until " + Instant.ofEpochMilli(device.certificateEndsMs()))
-                .remedy("Set the device up anew, while all nodes are online.", "pvecm qdevice remove", "pvecm qdevice setup " + Words.quoted(device.host().replaceFirst("^-", "_")));
+        for (Node node : exam.nodes()) {
+            QuorumDevice device = node.facts().device();
+            long leftMs = device == null || device.certificateEndsMs() == 0
+                    ? Long.MAX_VALUE
+                    : device.certificateEndsMs() - node.facts().takenMs();
+            if (device != null && leftMs < SOON.toMillis()) {
+                exam.report(
+                                leftMs < 0 ? Severity.FAILURE : Severity.WARNING,
+                                node.id(),
+                                "the certificate of the quorum device on " + node
+                                        + (leftMs < 0 ? " has ended" : " ends in " + Words.duration(leftMs)))
+                        .because("it is valid until " + Instant.ofEpochMilli(device.certificateEndsMs()))
+                        .remedy(
+                                "Set the device up anew, while all nodes are online.",
+                                "pvecm qdevice remove",
+                                "pvecm qdevice setup "
+                                        + Words.quoted(device.host().replaceFirst("^-", "_")));
+            }
+        }
     }
-}
-
-    }
-
-
 }

@@ -13,8 +13,8 @@ import org.quorate.diagnosis.finding.Stage;
 
 /** The disk under the state is full. */
 public final class DiskFull extends Check {
-private static final long FULL_BYTES = 16L << 20;
-private static final long LOW_BYTES = 256L << 20;
+    private static final long FULL_BYTES = 16L << 20;
+    private static final long LOW_BYTES = 256L << 20;
 
     public DiskFull() {
         super("QR-DISK-001", Stage.STANDSTILL, "The disk under the state is full", """
@@ -25,20 +25,28 @@ private static final long LOW_BYTES = 256L << 20;
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Set<String> told = new HashSet<>();
-    for (Disk disk : node.facts().disks()) {
-        boolean isLow = disk.freeBytes() < LOW_BYTES && disk.freeBytes() < disk.totalBytes() / 50;
-        if (isLow && !disk.readOnly() && told.add(disk.mount())) {
-            boolean isFull = disk.freeBytes() < FULL_BYTES;
-            exam.report(isFull ? Severity.FAILURE : Severity.WARNING, node.id(), "the disk under " + disk.directory() + " on " + node + " is " + (isFull ? "full" : "nearly full"))
-                    .because(disk.mount() + " has " + (disk.freeBytes() >> 20) + " of " + (disk.totalBytes() >> 20) + " MiB free")
-                    .remedy("Make room there. This lists what takes most.", exam.commands().on(node.id(), "du -ahx " + Words.quoted(Commands.absolute(disk.mount())) + " | sort -h | tail -n 20"));
+        for (Node node : exam.nodes()) {
+            Set<String> told = new HashSet<>();
+            for (Disk disk : node.facts().disks()) {
+                boolean isLow = disk.freeBytes() < LOW_BYTES && disk.freeBytes() < disk.totalBytes() / 50;
+                if (isLow && !disk.readOnly() && told.add(disk.mount())) {
+                    boolean isFull = disk.freeBytes() < FULL_BYTES;
+                    exam.report(
+                                    isFull ? Severity.FAILURE : Severity.WARNING,
+                                    node.id(),
+                                    "the disk under " + disk.directory() + " on " + node + " is "
+                                            + (isFull ? "full" : "nearly full"))
+                            .because(disk.mount() + " has " + (disk.freeBytes() >> 20) + " of "
+                                    + (disk.totalBytes() >> 20) + " MiB free")
+                            .remedy(
+                                    "Make room there. This lists what takes most.",
+                                    exam.commands()
+                                            .on(
+                                                    node.id(),
+                                                    "du -ahx " + Words.quoted(Commands.absolute(disk.mount()))
+                                                            + " | sort -h | tail -n 20"));
+                }
+            }
         }
     }
-}
-
-    }
-
-
 }

@@ -16,7 +16,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** Two nodes have one id or address. */
 public final class DuplicateNode extends Check {
 
-
     public DuplicateNode() {
         super("QR-CONF-001", Stage.CONFIGURATION, "Two nodes have one id or address", """
                 The node list of a corosync.conf has an id, a name or an address twice, as happens when an entry is
@@ -26,36 +25,38 @@ public final class DuplicateNode extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Conf conf = node.facts().conf();
-    List<String> twice = conf == null ? List.of() : duplicates(conf);
-    if (!twice.isEmpty()) {
-        Draft draft = exam.reportCause(node, "the corosync.conf of " + node + " has " + twice.getFirst()).because(twice).explains(Subject.conf(node.id()));
-        UnusableConf.remedy(exam, node, draft, other -> duplicates(other).isEmpty());
-    }
-}
-    }
-
-private static List<String> duplicates(Conf conf) {
-    Map<String, String> owners = new HashMap<>();
-    List<String> twice = new ArrayList<>();
-    for (Settings.Listed listed : conf.settings().nodes()) {
-        List<String> marks = new ArrayList<>(List.of("the name " + listed.name()));
-        if (listed.id() != 0) {
-            marks.add("the id " + listed.id());
-        }
-        listed.addresses().forEach((link, name) -> {
-            String numeric = conf.resolved().getOrDefault(name, "");
-            marks.add("the address " + (numeric.isEmpty() ? name : numeric) + " on link " + link);
-        });
-        for (String mark : marks) {
-            String owner = owners.putIfAbsent(mark, listed.name());
-            if (owner != null) {
-                twice.add(mark + " twice: for " + owner + " and " + listed.name());
+        for (Node node : exam.nodes()) {
+            Conf conf = node.facts().conf();
+            List<String> twice = conf == null ? List.of() : duplicates(conf);
+            if (!twice.isEmpty()) {
+                Draft draft = exam.reportCause(node, "the corosync.conf of " + node + " has " + twice.getFirst())
+                        .because(twice)
+                        .explains(Subject.conf(node.id()));
+                UnusableConf.remedy(
+                        exam, node, draft, other -> duplicates(other).isEmpty());
             }
         }
     }
-    return twice;
-}
 
+    private static List<String> duplicates(Conf conf) {
+        Map<String, String> owners = new HashMap<>();
+        List<String> twice = new ArrayList<>();
+        for (Settings.Listed listed : conf.settings().nodes()) {
+            List<String> marks = new ArrayList<>(List.of("the name " + listed.name()));
+            if (listed.id() != 0) {
+                marks.add("the id " + listed.id());
+            }
+            listed.addresses().forEach((link, name) -> {
+                String numeric = conf.resolved().getOrDefault(name, "");
+                marks.add("the address " + (numeric.isEmpty() ? name : numeric) + " on link " + link);
+            });
+            for (String mark : marks) {
+                String owner = owners.putIfAbsent(mark, listed.name());
+                if (owner != null) {
+                    twice.add(mark + " twice: for " + owner + " and " + listed.name());
+                }
+            }
+        }
+        return twice;
+    }
 }

@@ -15,7 +15,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** An engine does not run. */
 public final class EngineStopped extends Check {
 
-
     public EngineStopped() {
         super("QR-SVC-001", Stage.SERVICE, "An engine does not run", """
                 The node has a corosync.conf, and no process corosync. If services have failed, the remedy starts
@@ -25,19 +24,28 @@ public final class EngineStopped extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    NodeFacts facts = node.facts();
-    boolean isGone = facts.ring() == null && facts.program(Program.ENGINE).isEmpty() && !facts.unknown().containsKey(NodeFacts.PROGRAMS);
-    if (isGone && facts.conf() != null && !exam.isExplained(Subject.node(node.id()))) {
-        Draft draft = exam.report(Severity.FAILURE, node.id(), "the engine of " + node + " does not run").explains(Subject.node(node.id()));
-        draft.because(facts.unit(Unit.ENGINE).map(unit -> StoppedServices.state(exam, node, unit)).orElse("it has no process"));
-        facts.events().stream().filter(event -> event.kind() != Event.Kind.TOKEN_TIMES).reduce((_, later) -> later)
-                .ifPresent(last -> draft.because("its last words, at " + exam.when(node, last.atMs()) + ": " + (last.kind() == Event.Kind.RING ? "the ring " : "") + last.text()));
-        draft.remedy("Start it.", facts.unit(Unit.ENGINE).isEmpty() ? exam.commands().engine("start", node) : StoppedServices.start(exam, node, Unit.ENGINE));
+        for (Node node : exam.nodes()) {
+            NodeFacts facts = node.facts();
+            boolean isGone = facts.ring() == null
+                    && facts.program(Program.ENGINE).isEmpty()
+                    && !facts.unknown().containsKey(NodeFacts.PROGRAMS);
+            if (isGone && facts.conf() != null && !exam.isExplained(Subject.node(node.id()))) {
+                Draft draft = exam.report(Severity.FAILURE, node.id(), "the engine of " + node + " does not run")
+                        .explains(Subject.node(node.id()));
+                draft.because(facts.unit(Unit.ENGINE)
+                        .map(unit -> StoppedServices.state(exam, node, unit))
+                        .orElse("it has no process"));
+                facts.events().stream()
+                        .filter(event -> event.kind() != Event.Kind.TOKEN_TIMES)
+                        .reduce((_, later) -> later)
+                        .ifPresent(last -> draft.because("its last words, at " + exam.when(node, last.atMs()) + ": "
+                                + (last.kind() == Event.Kind.RING ? "the ring " : "") + last.text()));
+                draft.remedy(
+                        "Start it.",
+                        facts.unit(Unit.ENGINE).isEmpty()
+                                ? exam.commands().engine("start", node)
+                                : StoppedServices.start(exam, node, Unit.ENGINE));
+            }
+        }
     }
-}
-
-    }
-
-
 }

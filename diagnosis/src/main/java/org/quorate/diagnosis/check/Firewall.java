@@ -18,7 +18,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** A firewall stops the ring's packets. */
 public final class Firewall extends Check {
 
-
     public Firewall() {
         super("QR-LINK-003", Stage.NETWORK, "A firewall stops the ring's packets", """
                 A link is down or loses packets, and nftables or iptables on one of its ends has a rule or a policy
@@ -29,43 +28,78 @@ public final class Firewall extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Map<String, List<FilterRule>> byChain = node.facts().rules().stream()
-            .filter(rule -> isBad(exam, node, rule) && !exam.isExplained(node.id(), rule.node(), rule.link()))
-            .collect(Collectors.groupingBy(rule -> rule.family() + ' ' + rule.table() + ' ' + rule.chain(), TreeMap::new, Collectors.toList()));
-    byChain.forEach((chain, rules) -> {
-        List<Integer> links = rules.stream().map(FilterRule::link).distinct().sorted().toList();
-        Draft draft = exam.reportCause(node, "the firewall of " + node + " stops " + (rules.getFirst().outgoing() ? "outgoing" : "incoming") + " packets of link " + Words.all(links))
-                .because(rules.stream().map(rule -> chain + ": " + rule.text()).distinct().toList())
-                .because("that hits the way to " + Words.all(rules.stream().map(rule -> exam.cluster().title(rule.node())).distinct().toList()));
-        links.forEach(link -> draft.explains(Subject.link(node.id(), link)));
-        boolean isOurs = rules.getFirst().table().equals("quorate") || rules.getFirst().chain().equals("QUORATE");
-draft.remedy("Let the cluster's datagrams pass, and make that last " + (isOurs ? "by 'quorate firewall --apply' there." : "in the firewall's configuration."), exam.commands().on(node.id(), pass(node.facts(), rules)));
-    });
-}
+        for (Node node : exam.nodes()) {
+            Map<String, List<FilterRule>> byChain = node.facts().rules().stream()
+                    .filter(rule -> isBad(exam, node, rule) && !exam.isExplained(node.id(), rule.node(), rule.link()))
+                    .collect(Collectors.groupingBy(
+                            rule -> rule.family() + ' ' + rule.table() + ' ' + rule.chain(),
+                            TreeMap::new,
+                            Collectors.toList()));
+            byChain.forEach((chain, rules) -> {
+                List<Integer> links =
+                        rules.stream().map(FilterRule::link).distinct().sorted().toList();
+                Draft draft = exam.reportCause(
+                                node,
+                                "the firewall of " + node + " stops "
+                                        + (rules.getFirst().outgoing() ? "outgoing" : "incoming") + " packets of link "
+                                        + Words.all(links))
+                        .because(rules.stream()
+                                .map(rule -> chain + ": " + rule.text())
+                                .distinct()
+                                .toList())
+                        .because("that hits the way to "
+                                + Words.all(rules.stream()
+                                        .map(rule -> exam.cluster().title(rule.node()))
+                                        .distinct()
+                                        .toList()));
+                links.forEach(link -> draft.explains(Subject.link(node.id(), link)));
+                boolean isOurs = rules.getFirst().table().equals("quorate")
+                        || rules.getFirst().chain().equals("QUORATE");
+                draft.remedy(
+                        "Let the cluster's datagrams pass, and make that last "
+                                + (isOurs
+                                        ? "by 'quorate firewall --apply' there."
+                                        : "in the firewall's configuration."),
+                        exam.commands().on(node.id(), pass(node.facts(), rules)));
+            });
+        }
     }
 
-private static boolean isBad(Examination exam, Node node, FilterRule rule) {
-    boolean isDown = node.facts().link(rule.node(), rule.link()).map(link -> !link.connected()).orElse(exam.isOut(node.id()) || exam.isOut(rule.node()));
-    return isDown || node.facts().echo(rule.node(), rule.link()).filter(Lossy::isLossy).isPresent();
-}
-
-private static String pass(NodeFacts facts, List<FilterRule> rules) {
-    FilterRule first = rules.getFirst();
-    List<String> addresses = rules.stream().map(rule -> facts.addressOf(rule.node(), rule.link()).replaceAll("[^\\p{XDigit}.:]", "")).distinct().toList();
-    String peers = String.join(",", addresses);
-    String ports = rules.stream().map(rule -> Long.toString(facts.settings().port(rule.link()))).distinct().collect(Collectors.joining(","));
-    if (first.family().equals(FilterRule.IPTABLES)) {
-        return "iptables-legacy -I " + Commands.name(first.chain()) + (first.outgoing() ? " -d " : " -s ") + peers + " -p udp -m multiport --dports " + ports + " -j ACCEPT";
+    private static boolean isBad(Examination exam, Node node, FilterRule rule) {
+        boolean isDown = node.facts()
+                .link(rule.node(), rule.link())
+                .map(link -> !link.connected())
+                .orElse(exam.isOut(node.id()) || exam.isOut(rule.node()));
+        return isDown
+                || node.facts()
+                        .echo(rule.node(), rule.link())
+                        .filter(Lossy::isLossy)
+                        .isPresent();
     }
-    String chain = Commands.name(first.family()) + ' ' + Commands.name(first.table()) + ' ' + Commands.name(first.chain());
-    if (first.text().contains("numgen") || first.text().contains("limit rate")) {
-        // it hits the echoes by which the link is measured, too
-        return "nft delete rule " + chain + " handle " + first.handle();
+
+    private static String pass(NodeFacts facts, List<FilterRule> rules) {
+        FilterRule first = rules.getFirst();
+        List<String> addresses = rules.stream()
+                .map(rule -> facts.addressOf(rule.node(), rule.link()).replaceAll("[^\\p{XDigit}.:]", ""))
+                .distinct()
+                .toList();
+        String peers = String.join(",", addresses);
+        String ports = rules.stream()
+                .map(rule -> Long.toString(facts.settings().port(rule.link())))
+                .distinct()
+                .collect(Collectors.joining(","));
+        if (first.family().equals(FilterRule.IPTABLES)) {
+            return "iptables-legacy -I " + Commands.name(first.chain()) + (first.outgoing() ? " -d " : " -s ") + peers
+                    + " -p udp -m multiport --dports " + ports + " -j ACCEPT";
+        }
+        String chain =
+                Commands.name(first.family()) + ' ' + Commands.name(first.table()) + ' ' + Commands.name(first.chain());
+        if (first.text().contains("numgen") || first.text().contains("limit rate")) {
+            // it hits the echoes by which the link is measured, too
+            return "nft delete rule " + chain + " handle " + first.handle();
+        }
+        return "nft insert rule " + chain + (peers.contains(":") ? " ip6" : " ip")
+                + (first.outgoing() ? " daddr" : " saddr") + " \"{" + peers + "}\" udp dport \"{" + ports
+                + "}\" accept";
     }
-    return "nft insert rule " + chain + (peers.contains(":") ? " ip6" : " ip") + (first.outgoing() ? " daddr" : " saddr") + " \"{" + peers + "}\" udp dport \"{" + ports + "}\" accept";
-}
-
-
-
 }

@@ -18,10 +18,11 @@ import org.quorate.diagnosis.finding.Trouble;
 
 /** A link fails again and again. */
 public final class Flapping extends Check {
-private static final int OFTEN = 5;
-/** A link that goes down with its node is not at fault. */
-private static final long AROUND_MS = 30_000;
-private static final int SAME_TIME_MINUTES = 20;
+    private static final int OFTEN = 5;
+    /** A link that goes down with its node is not at fault. */
+    private static final long AROUND_MS = 30_000;
+
+    private static final int SAME_TIME_MINUTES = 20;
 
     public Flapping() {
         super("QR-LINK-013", Stage.PAST, "A link fails again and again", """
@@ -32,30 +33,49 @@ private static final int SAME_TIME_MINUTES = 20;
 
     @Override
     public void examine(Examination exam) {
-List<Trouble.Way> ways = new ArrayList<>();
-for (Node node : exam.nodes()) {
-    List<Event> rings = node.facts().events().stream().filter(event -> !event.left().isEmpty()).toList();
-    node.facts().recent(Event.Kind.LINK_DOWN, Duration.ofDays(7)).stream()
-            .filter(down -> rings.stream().noneMatch(ring -> ring.left().contains(down.node()) && Math.abs(ring.atMs() - down.atMs()) < AROUND_MS))
-            .collect(Collectors.groupingBy(down -> down.node() + "/" + down.link(), TreeMap::new, Collectors.toList()))
-            .values().stream()
-            .filter(downs -> downs.size() >= OFTEN)
-            .forEach(downs -> ways.add(new Trouble.Way(node.id(), downs.getFirst().node(), downs.getFirst().link(), tell(exam, node, downs))));
-}
-for (Trouble trouble : Trouble.of(exam, ways)) {
-    exam.report(Severity.WARNING, trouble.node(), trouble.title(exam.cluster()) + " fails again and again")
-            .because(trouble.evidence())
-            .remedy("Look at its cable, and at what runs at those times.", exam.commands().quorate("history --since 7d"));
-}
+        List<Trouble.Way> ways = new ArrayList<>();
+        for (Node node : exam.nodes()) {
+            List<Event> rings = node.facts().events().stream()
+                    .filter(event -> !event.left().isEmpty())
+                    .toList();
+            node.facts().recent(Event.Kind.LINK_DOWN, Duration.ofDays(7)).stream()
+                    .filter(down -> rings.stream()
+                            .noneMatch(ring -> ring.left().contains(down.node())
+                                    && Math.abs(ring.atMs() - down.atMs()) < AROUND_MS))
+                    .collect(Collectors.groupingBy(
+                            down -> down.node() + "/" + down.link(), TreeMap::new, Collectors.toList()))
+                    .values()
+                    .stream()
+                    .filter(downs -> downs.size() >= OFTEN)
+                    .forEach(downs -> ways.add(new Trouble.Way(
+                            node.id(), downs.getFirst().node(), downs.getFirst().link(), tell(exam, node, downs))));
+        }
+        for (Trouble trouble : Trouble.of(exam, ways)) {
+            exam.report(Severity.WARNING, trouble.node(), trouble.title(exam.cluster()) + " fails again and again")
+                    .because(trouble.evidence())
+                    .remedy(
+                            "Look at its cable, and at what runs at those times.",
+                            exam.commands().quorate("history --since 7d"));
+        }
     }
 
-private static String tell(Examination exam, Node node, List<Event> downs) {
-    List<ZonedDateTime> times = downs.stream().map(down -> Instant.ofEpochMilli(down.atMs()).atZone(exam.zone())).toList();
-    LocalTime first = times.getFirst().toLocalTime();
-    boolean isDaily = times.stream().map(ZonedDateTime::toLocalDate).distinct().count() >= 3
-            && times.stream().map(time -> Math.floorMod(Duration.between(first, time.toLocalTime()).toMinutes() + SAME_TIME_MINUTES, 24 * 60)).allMatch(minutes -> minutes <= 2 * SAME_TIME_MINUTES);
-    return "from " + node.name() + " to " + exam.cluster().title(downs.getFirst().node()) + " it failed " + downs.size() + " times since " + exam.when(node, downs.getFirst().atMs())
-            + (isDaily ? ", always at about " + first.truncatedTo(java.time.temporal.ChronoUnit.MINUTES) : "");
-}
-
+    private static String tell(Examination exam, Node node, List<Event> downs) {
+        List<ZonedDateTime> times = downs.stream()
+                .map(down -> Instant.ofEpochMilli(down.atMs()).atZone(exam.zone()))
+                .toList();
+        LocalTime first = times.getFirst().toLocalTime();
+        boolean isDaily =
+                times.stream().map(ZonedDateTime::toLocalDate).distinct().count() >= 3
+                        && times.stream()
+                                .map(time -> Math.floorMod(
+                                        Duration.between(first, time.toLocalTime())
+                                                        .toMinutes()
+                                                + SAME_TIME_MINUTES,
+                                        24 * 60))
+                                .allMatch(minutes -> minutes <= 2 * SAME_TIME_MINUTES);
+        return "from " + node.name() + " to "
+                + exam.cluster().title(downs.getFirst().node()) + " it failed " + downs.size() + " times since "
+                + exam.when(node, downs.getFirst().atMs())
+                + (isDaily ? ", always at about " + first.truncatedTo(java.time.temporal.ChronoUnit.MINUTES) : "");
+    }
 }

@@ -19,7 +19,7 @@ import org.quorate.diagnosis.finding.Subject;
 
 /** A node is starting or stopping. */
 public final class JustStarted extends Check {
-private static final long SETTLING_MS = 15_000;
+    private static final long SETTLING_MS = 15_000;
 
     public JustStarted() {
         super("QR-NODE-001", Stage.TRANSITION, "A node is starting or stopping", """
@@ -30,72 +30,83 @@ private static final long SETTLING_MS = 15_000;
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    boolean isYoung = isYoung(node, Program.ENGINE);
-    boolean isChanging = isChanging(node, Unit.ENGINE) || (isAlive(node) && hasJustLeft(exam, node.id()));
-    if ((isYoung || isChanging) && !isSettled(exam, node)) {
-        report(exam, node.id());
-    } else if (isYoung || isChanging(node, Unit.FILES) || isYoung(node, Program.FILES)) {
-        reportFiles(exam, node);
+        for (Node node : exam.nodes()) {
+            boolean isYoung = isYoung(node, Program.ENGINE);
+            boolean isChanging = isChanging(node, Unit.ENGINE) || (isAlive(node) && hasJustLeft(exam, node.id()));
+            if ((isYoung || isChanging) && !isSettled(exam, node)) {
+                report(exam, node.id());
+            } else if (isYoung || isChanging(node, Unit.FILES) || isYoung(node, Program.FILES)) {
+                reportFiles(exam, node);
+            }
+        }
+        for (Answer answer : exam.cluster().answers()) {
+            if (answer.facts() == null
+                    && hasJustLeft(exam, answer.id())
+                    && !exam.cluster().isIn(answer.id())) {
+                report(exam, answer.id());
+            }
+        }
     }
-}
-for (Answer answer : exam.cluster().answers()) {
-    if (answer.facts() == null && hasJustLeft(exam, answer.id()) && !exam.cluster().isIn(answer.id())) {
-        report(exam, answer.id());
-    }
-}
-    }
 
-private static void report(Examination exam, long id) {
-    exam.report(Severity.NOTE, id, exam.cluster().title(id) + " is starting or stopping")
-            .explains(Subject.node(id))
-            .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
-}
-
-/** Nodes look at themselves at slightly different times. */
-private static boolean isAlive(Node node) {
-    return node.facts().program(Program.ENGINE).isPresent() || node.facts().unit(Unit.ENGINE).filter(Unit::isActive).isPresent();
-}
-
-private static boolean hasJustLeft(Examination exam, long id) {
-    return exam.nodes().stream()
-            .flatMap(node -> node.facts().recent(Event.Kind.RING, Duration.ofMillis(SETTLING_MS)).stream())
-            .anyMatch(ring -> ring.cause().equals("leave") && ring.left().contains(id));
-}
-
-/** Not one that fails and is started again and again. */
-private static boolean isChanging(Node node, String unit) {
-    return node.facts().unit(unit)
-            .filter(each -> each.result().equals("success"))
-            .filter(each -> each.state().endsWith("activating") ? each.ageMs() < 2 * SETTLING_MS : each.isActive() && each.ageMs() < 2000)
-            .isPresent();
-}
-
-private static boolean isYoung(Node node, String program) {
-    return node.facts().program(program).filter(each -> each.ageMs() < SETTLING_MS && !each.stopped()).isPresent();
-}
-
-private static boolean isSettled(Examination exam, Node node) {
-    return node.facts().isQuorate()
-            && node.facts().links().stream().allMatch(Link::connected)
-            && exam.nodes().stream().allMatch(other -> sees(other, node.id()));
-}
-
-private static boolean sees(Node other, long id) {
-    Ring ring = other.facts().ring();
-    return ring == null || (ring.members().contains(id) && ring.links().stream().allMatch(link -> link.node() != id || link.connected()));
-}
-
-private static void reportFiles(Examination exam, Node node) {
-    Tree tree = node.facts().tree();
-    boolean isInGroup = exam.nodes().stream()
-            .flatMap(each -> Stream.ofNullable(each.facts().ring()))
-            .allMatch(ring -> ring.groups().getOrDefault(Ring.TREE_GROUP, List.of()).contains(node.id()));
-    if (tree != null && !(tree.state() == Tree.State.WRITABLE && isInGroup)) {
-        exam.report(Severity.NOTE, node.id(), "the file system of " + node + " is starting or stopping")
-                .explains(Subject.files(node.id()))
+    private static void report(Examination exam, long id) {
+        exam.report(Severity.NOTE, id, exam.cluster().title(id) + " is starting or stopping")
+                .explains(Subject.node(id))
                 .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
     }
-}
 
+    /** Nodes look at themselves at slightly different times. */
+    private static boolean isAlive(Node node) {
+        return node.facts().program(Program.ENGINE).isPresent()
+                || node.facts().unit(Unit.ENGINE).filter(Unit::isActive).isPresent();
+    }
+
+    private static boolean hasJustLeft(Examination exam, long id) {
+        return exam.nodes().stream()
+                .flatMap(node -> node.facts().recent(Event.Kind.RING, Duration.ofMillis(SETTLING_MS)).stream())
+                .anyMatch(ring -> ring.cause().equals("leave") && ring.left().contains(id));
+    }
+
+    /** Not one that fails and is started again and again. */
+    private static boolean isChanging(Node node, String unit) {
+        return node.facts()
+                .unit(unit)
+                .filter(each -> each.result().equals("success"))
+                .filter(each -> each.state().endsWith("activating")
+                        ? each.ageMs() < 2 * SETTLING_MS
+                        : each.isActive() && each.ageMs() < 2000)
+                .isPresent();
+    }
+
+    private static boolean isYoung(Node node, String program) {
+        return node.facts()
+                .program(program)
+                .filter(each -> each.ageMs() < SETTLING_MS && !each.stopped())
+                .isPresent();
+    }
+
+    private static boolean isSettled(Examination exam, Node node) {
+        return node.facts().isQuorate()
+                && node.facts().links().stream().allMatch(Link::connected)
+                && exam.nodes().stream().allMatch(other -> sees(other, node.id()));
+    }
+
+    private static boolean sees(Node other, long id) {
+        Ring ring = other.facts().ring();
+        return ring == null
+                || (ring.members().contains(id)
+                        && ring.links().stream().allMatch(link -> link.node() != id || link.connected()));
+    }
+
+    private static void reportFiles(Examination exam, Node node) {
+        Tree tree = node.facts().tree();
+        boolean isInGroup = exam.nodes().stream()
+                .flatMap(each -> Stream.ofNullable(each.facts().ring()))
+                .allMatch(ring ->
+                        ring.groups().getOrDefault(Ring.TREE_GROUP, List.of()).contains(node.id()));
+        if (tree != null && !(tree.state() == Tree.State.WRITABLE && isInGroup)) {
+            exam.report(Severity.NOTE, node.id(), "the file system of " + node + " is starting or stopping")
+                    .explains(Subject.files(node.id()))
+                    .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
+        }
+    }
 }

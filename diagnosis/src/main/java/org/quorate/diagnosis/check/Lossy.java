@@ -9,7 +9,6 @@ import org.quorate.diagnosis.finding.Trouble;
 /** A link loses packets. */
 public final class Lossy extends Check {
 
-
     public Lossy() {
         super("QR-LINK-006", Stage.NETWORK, "A link loses packets", """
                 At least three of fifty echo requests got no answer, while others did. The ring sends lost packets
@@ -19,13 +18,18 @@ public final class Lossy extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Trouble trouble : Trouble.ofEchoes(exam, Lossy::isLossy, echo -> (echo.sent() - echo.answered()) + " of " + echo.sent() + " echoes were lost")) {
-    trouble.report(exam, "loses packets").remedy("Look for a bad cable or an overloaded port. This shows the interface's errors.", trouble.look(exam));
-}
+        for (Trouble trouble : Trouble.ofEchoes(
+                exam,
+                Lossy::isLossy,
+                echo -> (echo.sent() - echo.answered()) + " of " + echo.sent() + " echoes were lost")) {
+            trouble.report(exam, "loses packets")
+                    .remedy(
+                            "Look for a bad cable or an overloaded port. This shows the interface's errors.",
+                            trouble.look(exam));
+        }
     }
 
-static boolean isLossy(Echo echo) {
-    return echo.answered() > 0 && echo.sent() - echo.answered() >= 3;
-}
-
+    static boolean isLossy(Echo echo) {
+        return echo.answered() > 0 && echo.sent() - echo.answered() >= 3;
+    }
 }

@@ -15,7 +15,6 @@ import org.quorate.diagnosis.finding.Trouble;
 /** A link carries smaller packets than it claims. */
 public final class NarrowPath extends Check {
 
-
     public NarrowPath() {
         super("QR-LINK-004", Stage.NETWORK, "A link carries smaller packets than it claims", """
                 Small packets come back on a link, and those of the interface's MTU do not: a switch or the other
@@ -26,28 +25,55 @@ public final class NarrowPath extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Trouble trouble : Trouble.ofEchoes(exam, NarrowPath::isNarrow, echo -> "the interface has an MTU of " + echo.claimedMtu() + ", and " + (echo.passingMtu() == 0 ? "only small packets" : "packets of " + echo.passingMtu() + " bytes") + " come back")) {
-    Draft draft = trouble.report(exam, "carries smaller packets than it claims");
-    List<Dissent> odd = Dissent.among(exam.nodes(), node -> node.facts().adapter(trouble.link()).map(each -> Integer.toString(each.mtu())).orElse(""));
-    if (odd.isEmpty()) {
-        int passing = exam.nodes().stream().flatMap(node -> node.facts().echoes().stream()).filter(echo -> echo.link() == trouble.link() && isNarrow(echo)).mapToInt(Echo::passingMtu).min().orElse(0);
-        draft.remedy("Raise the MTU of the switch between them. Or lower that of all nodes, also in their network's configuration.",
-                exam.nodes().stream().flatMap(node -> setMtu(exam, node, trouble.link(), Integer.toString(Math.max(576, passing)))).toArray(String[]::new));
-    } else {
-        odd.forEach(each -> draft.because(each.node().name() + " has an MTU of " + each.value() + " there, " + each.model().name() + " of " + each.modelValue()));
-        draft.remedy("Give all the same MTU, also in their network's configuration.",
-                odd.stream().flatMap(each -> setMtu(exam, each.node(), trouble.link(), each.modelValue())).toArray(String[]::new));
+        for (Trouble trouble : Trouble.ofEchoes(
+                exam,
+                NarrowPath::isNarrow,
+                echo -> "the interface has an MTU of " + echo.claimedMtu() + ", and "
+                        + (echo.passingMtu() == 0 ? "only small packets" : "packets of " + echo.passingMtu() + " bytes")
+                        + " come back")) {
+            Draft draft = trouble.report(exam, "carries smaller packets than it claims");
+            List<Dissent> odd = Dissent.among(
+                    exam.nodes(),
+                    node -> node.facts()
+                            .adapter(trouble.link())
+                            .map(each -> Integer.toString(each.mtu()))
+                            .orElse(""));
+            if (odd.isEmpty()) {
+                int passing = exam.nodes().stream()
+                        .flatMap(node -> node.facts().echoes().stream())
+                        .filter(echo -> echo.link() == trouble.link() && isNarrow(echo))
+                        .mapToInt(Echo::passingMtu)
+                        .min()
+                        .orElse(0);
+                draft.remedy(
+                        "Raise the MTU of the switch between them. Or lower that of all nodes, also in their network's configuration.",
+                        exam.nodes().stream()
+                                .flatMap(node ->
+                                        setMtu(exam, node, trouble.link(), Integer.toString(Math.max(576, passing))))
+                                .toArray(String[]::new));
+            } else {
+                odd.forEach(each -> draft.because(each.node().name() + " has an MTU of " + each.value() + " there, "
+                        + each.model().name() + " of " + each.modelValue()));
+                draft.remedy(
+                        "Give all the same MTU, also in their network's configuration.",
+                        odd.stream()
+                                .flatMap(each -> setMtu(exam, each.node(), trouble.link(), each.modelValue()))
+                                .toArray(String[]::new));
+            }
+        }
     }
-}
+
+    /** With losses all large ones may have been lost by chance. */
+    private static boolean isNarrow(Echo echo) {
+        return echo.sent() >= 40 && echo.answered() == echo.sent() && echo.passingMtu() < echo.claimedMtu();
     }
 
-/** With losses all large ones may have been lost by chance. */
-private static boolean isNarrow(Echo echo) {
-    return echo.sent() >= 40 && echo.answered() == echo.sent() && echo.passingMtu() < echo.claimedMtu();
-}
-
-private static Stream<String> setMtu(Examination exam, Node node, int link, String mtu) {
-    return node.facts().adapter(link).map(each -> exam.commands().on(node.id(), "ip link set dev " + Words.quoted(each.name()) + " mtu " + mtu)).stream();
-}
-
+    private static Stream<String> setMtu(Examination exam, Node node, int link, String mtu) {
+        return node
+                .facts()
+                .adapter(link)
+                .map(each ->
+                        exam.commands().on(node.id(), "ip link set dev " + Words.quoted(each.name()) + " mtu " + mtu))
+                .stream();
+    }
 }

@@ -9,7 +9,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** This machine is in no cluster. */
 public final class NoCluster extends Check {
 
-
     public NoCluster() {
         super("QR-CONF-016", Stage.CONFIGURATION, "This machine is in no cluster", """
                 It has no corosync.conf, and no engine runs. That is right for a machine on its own.
@@ -18,12 +17,13 @@ public final class NoCluster extends Check {
 
     @Override
     public void examine(Examination exam) {
-NodeFacts own = exam.cluster().own().facts();
-if (own.conf() == null && own.ring() == null && exam.cluster().answers().size() == 1 && !own.unknown().containsKey(NodeFacts.CONF)) {
-    exam.report(Severity.NOTE, 0, "this machine is in no cluster").remedy("Make one by 'pvecm create', join one by 'pvecm add', or try one out.", "quorate up");
-}
-
+        NodeFacts own = exam.cluster().own().facts();
+        if (own.conf() == null
+                && own.ring() == null
+                && exam.cluster().answers().size() == 1
+                && !own.unknown().containsKey(NodeFacts.CONF)) {
+            exam.report(Severity.NOTE, 0, "this machine is in no cluster")
+                    .remedy("Make one by 'pvecm create', join one by 'pvecm add', or try one out.", "quorate up");
+        }
     }
-
-
 }

@@ -11,7 +11,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** A node could not be asked. */
 public final class NotAsked extends Check {
 
-
     public NotAsked() {
         super("QR-NODE-010", Stage.RISK, "A node could not be asked", """
                 With --cluster every node has to tell its facts: by the service quorate-api on port 8006, or by
@@ -21,15 +20,14 @@ public final class NotAsked extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Answer answer : exam.everyNodeMustAnswer() ? exam.cluster().answers() : List.<Answer>of()) {
-    if (answer.facts() == null && !exam.isExplained(Subject.node(answer.id()))) {
-        exam.report(Severity.WARNING, answer.id(), exam.cluster().title(answer.id()) + " could not be asked")
-                .because(answer.failure())
-                .remedy("Start the service there, and open TCP port 8006 to it.", exam.commands().on(answer.id(), "systemctl restart quorate-api"));
+        for (Answer answer : exam.everyNodeMustAnswer() ? exam.cluster().answers() : List.<Answer>of()) {
+            if (answer.facts() == null && !exam.isExplained(Subject.node(answer.id()))) {
+                exam.report(Severity.WARNING, answer.id(), exam.cluster().title(answer.id()) + " could not be asked")
+                        .because(answer.failure())
+                        .remedy(
+                                "Start the service there, and open TCP port 8006 to it.",
+                                exam.commands().on(answer.id(), "systemctl restart quorate-api"));
+            }
+        }
     }
-}
-
-    }
-
-
 }

@@ -12,8 +12,9 @@ import org.quorate.diagnosis.finding.Subject;
 
 /** An engine does not run with its corosync.conf. */
 public final class NotLoaded extends Check {
-/** What takes a restart. */
-private static final Pattern FIXED = Pattern.compile("totem\\.(transport|cluster_name|ip_version|netmtu|interface\\.\\d\\.mcast.*)|quorum\\.provider");
+    /** What takes a restart. */
+    private static final Pattern FIXED = Pattern.compile(
+            "totem\\.(transport|cluster_name|ip_version|netmtu|interface\\.\\d\\.mcast.*)|quorum\\.provider");
 
     public NotLoaded() {
         super("QR-CONF-011", Stage.CONFIGURATION, "An engine does not run with its corosync.conf", """
@@ -24,23 +25,26 @@ private static final Pattern FIXED = Pattern.compile("totem\\.(transport|cluster
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Ring ring = node.facts().ring();
-    Settings written = node.facts().written();
-    if (ring == null || written.nodes().isEmpty() || exam.isExplained(Subject.conf(node.id()))) {
-        continue;
+        for (Node node : exam.nodes()) {
+            Ring ring = node.facts().ring();
+            Settings written = node.facts().written();
+            if (ring == null || written.nodes().isEmpty() || exam.isExplained(Subject.conf(node.id()))) {
+                continue;
+            }
+            List<String> keys = written.differences(ring.settings());
+            if (!keys.isEmpty()) {
+                boolean needsRestart = exam.isOut(node.id()) || keys.stream().anyMatch(FIXED.asMatchPredicate());
+                exam.reportCause(node, "the engine of " + node + " does not run with what its corosync.conf says")
+                        .because("the file has " + written.quote(keys) + ", the engine "
+                                + ring.settings().quote(keys))
+                        .explains(Subject.conf(node.id()))
+                        .remedy(
+                                "If the file is right, have it read.",
+                                needsRestart
+                                        ? exam.commands().engine("restart", node)
+                                        : exam.commands()
+                                                .on(node.id(), exam.commands().quorate("cfgtool -R")));
+            }
+        }
     }
-    List<String> keys = written.differences(ring.settings());
-    if (!keys.isEmpty()) {
-        boolean needsRestart = exam.isOut(node.id()) || keys.stream().anyMatch(FIXED.asMatchPredicate());
-        exam.reportCause(node, "the engine of " + node + " does not run with what its corosync.conf says")
-                .because("the file has " + written.quote(keys) + ", the engine " + ring.settings().quote(keys))
-                .explains(Subject.conf(node.id()))
-                .remedy("If the file is right, have it read.", needsRestart ? exam.commands().engine("restart", node) : exam.commands().on(node.id(), exam.commands().quorate("cfgtool -R")));
-    }
-}
-
-    }
-
-
 }

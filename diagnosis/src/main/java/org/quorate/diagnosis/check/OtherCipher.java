@@ -8,7 +8,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** Nodes have different ciphers. */
 public final class OtherCipher extends Check {
 
-
     public OtherCipher() {
         super("QR-CONF-005", Stage.CONFIGURATION, "Nodes have different ciphers", """
                 Packets of a node with another crypto_cipher or crypto_hash, or with none, are dropped.
@@ -17,10 +16,7 @@ public final class OtherCipher extends Check {
 
     @Override
     public void examine(Examination exam) {
-Dissent.aboutConf(exam, conf -> conf.text("totem.crypto_cipher") + " with " + conf.text("totem.crypto_hash"))
-        .forEach(each -> each.blameConf(exam, "cipher or hash"));
-
+        Dissent.aboutConf(exam, conf -> conf.text("totem.crypto_cipher") + " with " + conf.text("totem.crypto_hash"))
+                .forEach(each -> each.blameConf(exam, "cipher or hash"));
     }
-
-
 }

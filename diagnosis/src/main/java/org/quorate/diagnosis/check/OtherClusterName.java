@@ -8,7 +8,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** Nodes have different cluster names. */
 public final class OtherClusterName extends Check {
 
-
     public OtherClusterName() {
         super("QR-CONF-008", Stage.CONFIGURATION, "Nodes have different cluster names", """
                 With the transport udp the multicast address is made of the name, so the nodes do not meet. With
@@ -18,9 +17,7 @@ public final class OtherClusterName extends Check {
 
     @Override
     public void examine(Examination exam) {
-Dissent.aboutConf(exam, conf -> "the name '" + conf.text("totem.cluster_name") + '\'').forEach(each -> each.blameConf(exam, "cluster_name"));
-
+        Dissent.aboutConf(exam, conf -> "the name '" + conf.text("totem.cluster_name") + '\'')
+                .forEach(each -> each.blameConf(exam, "cluster_name"));
     }
-
-
 }

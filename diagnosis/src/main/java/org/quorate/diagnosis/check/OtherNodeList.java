@@ -16,7 +16,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** Nodes have different node lists. */
 public final class OtherNodeList extends Check {
 
-
     public OtherNodeList() {
         super("QR-CONF-009", Stage.CONFIGURATION, "Nodes have different node lists", """
                 An id, an address or the votes of a node differ between the files, or a node is missing in one.
@@ -26,23 +25,29 @@ public final class OtherNodeList extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Dissent whole : Dissent.aboutConf(exam, conf -> entries(conf).toString())) {
-    Set<String> own = entries(whole.node().facts().written());
-    Set<String> model = entries(whole.model().facts().written());
-    Draft draft = new Dissent(whole.node(), only(own, model), whole.model(), only(model, own)).blameConf(exam, "node list");
-    whole.model().facts().written().links().forEach(link -> draft.explains(Subject.link(whole.node().id(), link)));
-}
+        for (Dissent whole : Dissent.aboutConf(exam, conf -> entries(conf).toString())) {
+            Set<String> own = entries(whole.node().facts().written());
+            Set<String> model = entries(whole.model().facts().written());
+            Draft draft = new Dissent(whole.node(), only(own, model), whole.model(), only(model, own))
+                    .blameConf(exam, "node list");
+            whole.model()
+                    .facts()
+                    .written()
+                    .links()
+                    .forEach(link -> draft.explains(Subject.link(whole.node().id(), link)));
+        }
     }
 
-private static Set<String> entries(Settings conf) {
-    return conf.nodes().stream()
-            .map(node -> node.name() + " as node " + node.id() + " at " + String.join(" ", node.addresses().values()) + " with " + Words.count(node.votes(), "vote"))
-            .collect(Collectors.toCollection(TreeSet::new));
-}
+    private static Set<String> entries(Settings conf) {
+        return conf.nodes().stream()
+                .map(node -> node.name() + " as node " + node.id() + " at "
+                        + String.join(" ", node.addresses().values()) + " with " + Words.count(node.votes(), "vote"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 
-private static String only(Set<String> these, Set<String> notThose) {
-    List<String> entries = these.stream().filter(entry -> !notThose.contains(entry)).toList();
-    return entries.isEmpty() ? "no such entry" : Words.all(entries);
-}
-
+    private static String only(Set<String> these, Set<String> notThose) {
+        List<String> entries =
+                these.stream().filter(entry -> !notThose.contains(entry)).toList();
+        return entries.isEmpty() ? "no such entry" : Words.all(entries);
+    }
 }

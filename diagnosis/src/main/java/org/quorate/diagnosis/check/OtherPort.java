@@ -12,7 +12,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** Nodes have different ports. */
 public final class OtherPort extends Check {
 
-
     public OtherPort() {
         super("QR-CONF-007", Stage.CONFIGURATION, "Nodes have different ports", """
                 All nodes send to the port on which they listen themselves: mcastport, or 5405 and the link's
@@ -22,18 +21,22 @@ public final class OtherPort extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Dissent dissent : Dissent.aboutConf(exam, OtherPort::ports)) {
-    Settings own = dissent.node().facts().written();
-    Settings model = dissent.model().facts().written();
-    if (own.links().equals(model.links())) {
-        Draft draft = dissent.blameConf(exam, "port");
-        own.links().stream().filter(link -> own.port(link) != model.port(link)).forEach(link -> draft.explains(Subject.link(dissent.node().id(), link)));
-    }
-}
+        for (Dissent dissent : Dissent.aboutConf(exam, OtherPort::ports)) {
+            Settings own = dissent.node().facts().written();
+            Settings model = dissent.model().facts().written();
+            if (own.links().equals(model.links())) {
+                Draft draft = dissent.blameConf(exam, "port");
+                own.links().stream()
+                        .filter(link -> own.port(link) != model.port(link))
+                        .forEach(link ->
+                                draft.explains(Subject.link(dissent.node().id(), link)));
+            }
+        }
     }
 
-private static String ports(Settings conf) {
-    return Words.all(conf.links().stream().map(link -> conf.port(link) + " on link " + link).toList());
-}
-
+    private static String ports(Settings conf) {
+        return Words.all(conf.links().stream()
+                .map(link -> conf.port(link) + " on link " + link)
+                .toList());
+    }
 }

@@ -10,7 +10,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** Nodes run different releases. */
 public final class OtherRelease extends Check {
 
-
     public OtherRelease() {
         super("QR-CONF-015", Stage.RISK, "Nodes run different releases", """
                 Releases of Quorate work with each other and with corosync, so this is no fault. It may be an
@@ -20,14 +19,14 @@ public final class OtherRelease extends Check {
 
     @Override
     public void examine(Examination exam) {
-List<Dissent> others = Dissent.among(exam.nodes(), node -> node.facts().version());
-if (!others.isEmpty()) {
-    exam.report(Severity.NOTE, 0, "the nodes have different releases of Quorate")
-            .because(others.stream().map(each -> each.node().name() + " has " + each.value() + ", " + each.model().name() + " has " + each.modelValue()).toList())
-            .remedy("Upgrade one node after the other.");
-}
-
+        List<Dissent> others = Dissent.among(exam.nodes(), node -> node.facts().version());
+        if (!others.isEmpty()) {
+            exam.report(Severity.NOTE, 0, "the nodes have different releases of Quorate")
+                    .because(others.stream()
+                            .map(each -> each.node().name() + " has " + each.value() + ", "
+                                    + each.model().name() + " has " + each.modelValue())
+                            .toList())
+                    .remedy("Upgrade one node after the other.");
+        }
     }
-
-
 }

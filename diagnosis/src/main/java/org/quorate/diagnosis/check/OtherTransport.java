@@ -8,7 +8,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** Nodes have different transports. */
 public final class OtherTransport extends Check {
 
-
     public OtherTransport() {
         super("QR-CONF-004", Stage.CONFIGURATION, "Nodes have different transports", """
                 Nodes with knet, udpu and udp do not understand each other.
@@ -17,9 +16,7 @@ public final class OtherTransport extends Check {
 
     @Override
     public void examine(Examination exam) {
-Dissent.aboutConf(exam, conf -> "transport " + conf.text("totem.transport")).forEach(each -> each.blameConf(exam, "transport"));
-
+        Dissent.aboutConf(exam, conf -> "transport " + conf.text("totem.transport"))
+                .forEach(each -> each.blameConf(exam, "transport"));
     }
-
-
 }

@@ -15,7 +15,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** A node's file system is not in the group. */
 public final class OutsideOfGroup extends Check {
 
-
     public OutsideOfGroup() {
         super("QR-FS-002", Stage.SYMPTOM, "A node's file system is not in the group", """
                 The node is in the ring and its file system runs, but it takes no part in the replication: it was
@@ -26,23 +25,39 @@ public final class OutsideOfGroup extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Ring ring = node.facts().ring();
-    Tree tree = node.facts().tree();
-    boolean runs = tree != null && List.of(Tree.State.WRITABLE, Tree.State.READ_ONLY).contains(tree.state()) && !tree.settings().nodes().isEmpty();
-    if (runs && ring != null && !ring.groups().getOrDefault(Ring.TREE_GROUP, List.of()).contains(node.facts().nodeId()) && !exam.isExplained(Subject.files(node.id()))) {
-        String end = node.facts().program(Program.FILES)
-                .filter(_ -> node.facts().unit(Unit.FILES).filter(Unit::isActive).isEmpty())
-                .map(files -> "kill " + files.pid() + " && tail --pid " + files.pid() + " -f /dev/null && ")
-                .orElse("");
-        exam.report(Severity.FAILURE, node.id(), "the file system of " + node + " takes no part in the cluster's")
-                .because("the node is not in the group " + Ring.TREE_GROUP + (end.isEmpty() ? "" : ", and its pmxcfs was started by hand"))
-                .explains(Subject.files(node.id()))
-                .remedy("Restart it as a service.", exam.cluster().practice() != null ? exam.commands().engine("restart", node) : exam.commands().on(node.id(), end + "systemctl restart pve-cluster"));
+        for (Node node : exam.nodes()) {
+            Ring ring = node.facts().ring();
+            Tree tree = node.facts().tree();
+            boolean runs = tree != null
+                    && List.of(Tree.State.WRITABLE, Tree.State.READ_ONLY).contains(tree.state())
+                    && !tree.settings().nodes().isEmpty();
+            if (runs
+                    && ring != null
+                    && !ring.groups()
+                            .getOrDefault(Ring.TREE_GROUP, List.of())
+                            .contains(node.facts().nodeId())
+                    && !exam.isExplained(Subject.files(node.id()))) {
+                String end = node.facts()
+                        .program(Program.FILES)
+                        .filter(_ -> node.facts()
+                                .unit(Unit.FILES)
+                                .filter(Unit::isActive)
+                                .isEmpty())
+                        .map(files -> "kill " + files.pid() + " && tail --pid " + files.pid() + " -f /dev/null && ")
+                        .orElse("");
+                exam.report(
+                                Severity.FAILURE,
+                                node.id(),
+                                "the file system of " + node + " takes no part in the cluster's")
+                        .because("the node is not in the group " + Ring.TREE_GROUP
+                                + (end.isEmpty() ? "" : ", and its pmxcfs was started by hand"))
+                        .explains(Subject.files(node.id()))
+                        .remedy(
+                                "Restart it as a service.",
+                                exam.cluster().practice() != null
+                                        ? exam.commands().engine("restart", node)
+                                        : exam.commands().on(node.id(), end + "systemctl restart pve-cluster"));
+            }
+        }
     }
-}
-
-    }
-
-
 }

@@ -12,7 +12,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** An engine is paused. */
 public final class Paused extends Check {
 
-
     public Paused() {
         super("QR-NODE-002", Stage.STANDSTILL, "An engine is paused", """
                 The process corosync has been stopped by a signal or a debugger, or frozen by systemd. The others
@@ -22,16 +21,27 @@ public final class Paused extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    boolean isFrozen = node.facts().unit(Unit.ENGINE).filter(Unit::frozen).isPresent();
-    node.facts().program(Program.ENGINE).filter(engine -> engine.stopped() || isFrozen).ifPresent(engine -> exam
-            .report(Severity.FAILURE, node.id(), "the engine of " + node + " is paused")
-            .because(isFrozen ? "systemd has frozen corosync.service" : "process " + engine.pid() + " is in the state T (stopped)")
-            .explains(Subject.node(node.id()))
-            .remedy("Let it go on.", exam.commands().on(node.id(), isFrozen ? "systemctl thaw corosync" : "kill -CONT " + engine.pid())));
-}
-
+        for (Node node : exam.nodes()) {
+            boolean isFrozen =
+                    node.facts().unit(Unit.ENGINE).filter(Unit::frozen).isPresent();
+            node.facts()
+                    .program(Program.ENGINE)
+                    .filter(engine -> engine.stopped() || isFrozen)
+                    .ifPresent(engine -> exam.report(
+                                    Severity.FAILURE, node.id(), "the engine of " + node + " is paused")
+                            .because(
+                                    isFrozen
+                                            ? "systemd has frozen corosync.service"
+                                            : "process " + engine.pid() + " is in the state T (stopped)")
+                            .explains(Subject.node(node.id()))
+                            .remedy(
+                                    "Let it go on.",
+                                    exam.commands()
+                                            .on(
+                                                    node.id(),
+                                                    isFrozen
+                                                            ? "systemctl thaw corosync"
+                                                            : "kill -CONT " + engine.pid())));
+        }
     }
-
-
 }

@@ -16,7 +16,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** A node's packets are rejected. */
 public final class RejectedPackets extends Check {
 
-
     private static final String COMPARE = "sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf";
 
     public RejectedPackets() {
@@ -29,23 +28,34 @@ public final class RejectedPackets extends Check {
 
     @Override
     public void examine(Examination exam) {
-Set<Long> told = new HashSet<>();
-for (Node node : exam.nodes()) {
-    Set<String> sources = node.facts().recent(Event.Kind.REJECTED, Duration.ofSeconds(90)).stream().map(Event::text).collect(Collectors.toSet());
-    for (Link link : node.facts().links()) {
-        boolean isNew = !exam.isExplained(node.id(), link.node(), link.link()) && !told.contains(link.node());
-        if (!link.connected() && sources.contains(link.remote()) && isNew && (!exam.isOut(node.id()) || exam.isOut(link.node()) || exam.nodes().size() == 1)) {
-            told.add(link.node());
-            exam.report(Severity.FAILURE, link.node(), node + " rejects the packets of " + exam.cluster().title(link.node()))
-                    .because("packets from " + link.remote() + " arrive, and cannot be opened or are not its own")
-                    .explains(Subject.node(link.node()))
-                    .remedy("Give both the same key and corosync.conf, and restart the engine that had others. This compares them.",
-                            exam.commands().on(node.id(), COMPARE), exam.commands().on(link.node(), COMPARE));
+        Set<Long> told = new HashSet<>();
+        for (Node node : exam.nodes()) {
+            Set<String> sources = node.facts().recent(Event.Kind.REJECTED, Duration.ofSeconds(90)).stream()
+                    .map(Event::text)
+                    .collect(Collectors.toSet());
+            for (Link link : node.facts().links()) {
+                boolean isNew = !exam.isExplained(node.id(), link.node(), link.link()) && !told.contains(link.node());
+                if (!link.connected()
+                        && sources.contains(link.remote())
+                        && isNew
+                        && (!exam.isOut(node.id())
+                                || exam.isOut(link.node())
+                                || exam.nodes().size() == 1)) {
+                    told.add(link.node());
+                    exam.report(
+                                    Severity.FAILURE,
+                                    link.node(),
+                                    node + " rejects the packets of "
+                                            + exam.cluster().title(link.node()))
+                            .because("packets from " + link.remote()
+                                    + " arrive, and cannot be opened or are not its own")
+                            .explains(Subject.node(link.node()))
+                            .remedy(
+                                    "Give both the same key and corosync.conf, and restart the engine that had others. This compares them.",
+                                    exam.commands().on(node.id(), COMPARE),
+                                    exam.commands().on(link.node(), COMPARE));
+                }
+            }
         }
     }
-}
-
-    }
-
-
 }

@@ -15,7 +15,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** The quorum device's server is away. */
 public final class ServerAway extends Check {
 
-
     public ServerAway() {
         super("QR-DEV-002", Stage.NETWORK, "The quorum device's server is away", """
                 A node cannot connect to corosync-qnetd. Nothing happens while more than half of the nodes are
@@ -25,19 +24,30 @@ public final class ServerAway extends Check {
 
     @Override
     public void examine(Examination exam) {
-List<Node> cut = exam.nodes().stream().filter(node -> !obstacle(node).isEmpty() && !exam.isExplained(Subject.device(node.id()))).toList();
-if (!cut.isEmpty()) {
-    QuorumDevice device = Objects.requireNonNull(cut.getFirst().facts().device());
-    Draft draft = exam.report(cut.stream().allMatch(node -> node.facts().isQuorate()) ? Severity.WARNING : Severity.FAILURE, 0, "the quorum device's server " + device.host() + " is away")
-            .because(cut.stream().map(node -> "from " + node.name() + " to TCP port " + device.port() + ": " + obstacle(node)).toList());
-    cut.forEach(node -> draft.explains(Subject.device(node.id())));
-    draft.remedy("Start it. If it runs, open that port on the way.", "ssh " + Words.quoted("root@" + device.host()) + " systemctl start corosync-qnetd");
-}
+        List<Node> cut = exam.nodes().stream()
+                .filter(node -> !obstacle(node).isEmpty() && !exam.isExplained(Subject.device(node.id())))
+                .toList();
+        if (!cut.isEmpty()) {
+            QuorumDevice device = Objects.requireNonNull(cut.getFirst().facts().device());
+            Draft draft = exam.report(
+                            cut.stream().allMatch(node -> node.facts().isQuorate())
+                                    ? Severity.WARNING
+                                    : Severity.FAILURE,
+                            0,
+                            "the quorum device's server " + device.host() + " is away")
+                    .because(cut.stream()
+                            .map(node ->
+                                    "from " + node.name() + " to TCP port " + device.port() + ": " + obstacle(node))
+                            .toList());
+            cut.forEach(node -> draft.explains(Subject.device(node.id())));
+            draft.remedy(
+                    "Start it. If it runs, open that port on the way.",
+                    "ssh " + Words.quoted("root@" + device.host()) + " systemctl start corosync-qnetd");
+        }
     }
 
-private static String obstacle(Node node) {
-    QuorumDevice device = node.facts().device();
-    return device == null ? "" : device.obstacle();
-}
-
+    private static String obstacle(Node node) {
+        QuorumDevice device = node.facts().device();
+        return device == null ? "" : device.obstacle();
+    }
 }

@@ -13,7 +13,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** A queue on a node delays a link. */
 public final class Shaped extends Check {
 
-
     public Shaped() {
         super("QR-LINK-005", Stage.NETWORK, "A queue on a node delays a link", """
                 A link is slow or loses packets, and its interface has a queue that limits or disturbs traffic: tbf,
@@ -23,22 +22,31 @@ public final class Shaped extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    for (int link : node.facts().settings().links()) {
-        Adapter adapter = node.facts().adapter(link).filter(each -> !each.shaper().isEmpty()).orElse(null);
-        List<Echo> bad = node.facts().echoes().stream().filter(echo -> echo.link() == link && (Lossy.isLossy(echo) || Slow.isSlow(echo) || Jittery.isJittery(echo))).toList();
-        if (adapter != null && !bad.isEmpty() && !exam.isExplained(Subject.link(node.id(), link))) {
-            Echo echo = bad.getFirst();
-            exam.reportCause(node, "a queue on " + adapter.name() + " of " + node + " delays link " + link)
-                    .because("its root is a " + adapter.shaper())
-                    .because(echo.answered() + " of " + echo.sent() + " echoes came back from " + exam.cluster().title(echo.node()) + ", in " + Words.micros(echo.medianUs()))
-                    .explains(Subject.link(node.id(), link))
-                    .remedy("Take it away, or give the ring a class of its own.", exam.commands().on(node.id(), "tc qdisc del dev " + Words.quoted(adapter.name()) + " root"));
+        for (Node node : exam.nodes()) {
+            for (int link : node.facts().settings().links()) {
+                Adapter adapter = node.facts()
+                        .adapter(link)
+                        .filter(each -> !each.shaper().isEmpty())
+                        .orElse(null);
+                List<Echo> bad = node.facts().echoes().stream()
+                        .filter(echo -> echo.link() == link
+                                && (Lossy.isLossy(echo) || Slow.isSlow(echo) || Jittery.isJittery(echo)))
+                        .toList();
+                if (adapter != null && !bad.isEmpty() && !exam.isExplained(Subject.link(node.id(), link))) {
+                    Echo echo = bad.getFirst();
+                    exam.reportCause(node, "a queue on " + adapter.name() + " of " + node + " delays link " + link)
+                            .because("its root is a " + adapter.shaper())
+                            .because(echo.answered() + " of " + echo.sent() + " echoes came back from "
+                                    + exam.cluster().title(echo.node()) + ", in " + Words.micros(echo.medianUs()))
+                            .explains(Subject.link(node.id(), link))
+                            .remedy(
+                                    "Take it away, or give the ring a class of its own.",
+                                    exam.commands()
+                                            .on(
+                                                    node.id(),
+                                                    "tc qdisc del dev " + Words.quoted(adapter.name()) + " root"));
+                }
+            }
         }
     }
-}
-
-    }
-
-
 }

@@ -13,7 +13,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** The ring shares its only interfaces with guests. */
 public final class SharedInterface extends Check {
 
-
     public SharedInterface() {
         super("QR-LINK-010", Stage.RISK, "The ring shares its only interfaces with guests", """
                 Each link of a node runs over a bridge that carries virtual machines or containers, too. One backup
@@ -23,16 +22,26 @@ public final class SharedInterface extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    List<Optional<Adapter>> adapters = node.facts().settings().links().stream().map(node.facts()::adapter).toList();
-    if (exam.cluster().answers().size() > 1 && !adapters.isEmpty() && adapters.stream().allMatch(each -> each.filter(it -> !it.guests().isEmpty()).isPresent())) {
-        exam.report(Severity.WARNING, node.id(), "all links of " + node + " share their interfaces with guests")
-                .because(adapters.stream().flatMap(Optional::stream).map(each -> each.name() + " is a bridge with " + Words.count(each.guests().size(), "guest port")).distinct().toList())
-                .remedy("Add a link on interfaces of its own, by 'pvecm address add'. This tells how.", "pvecm help address add");
+        for (Node node : exam.nodes()) {
+            List<Optional<Adapter>> adapters = node.facts().settings().links().stream()
+                    .map(node.facts()::adapter)
+                    .toList();
+            if (exam.cluster().answers().size() > 1
+                    && !adapters.isEmpty()
+                    && adapters.stream()
+                            .allMatch(each ->
+                                    each.filter(it -> !it.guests().isEmpty()).isPresent())) {
+                exam.report(Severity.WARNING, node.id(), "all links of " + node + " share their interfaces with guests")
+                        .because(adapters.stream()
+                                .flatMap(Optional::stream)
+                                .map(each -> each.name() + " is a bridge with "
+                                        + Words.count(each.guests().size(), "guest port"))
+                                .distinct()
+                                .toList())
+                        .remedy(
+                                "Add a link on interfaces of its own, by 'pvecm address add'. This tells how.",
+                                "pvecm help address add");
+            }
+        }
     }
-}
-
-    }
-
-
 }

@@ -13,7 +13,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** The token timeout is too short. */
 public final class ShortToken extends Check {
 
-
     public ShortToken() {
         super("QR-TIME-001", Stage.RISK, "The token timeout is too short", """
                 It should bear a second of stall and four rotations, where each node takes 10 ms and the measured
@@ -23,20 +22,27 @@ public final class ShortToken extends Check {
 
     @Override
     public void examine(Examination exam) {
-Ring ring = exam.cluster().mainRing().orElse(null);
-if (ring == null) {
-    return;
-}
-Timeouts timeouts = Timeouts.of(ring.settings());
-long slowestUs = exam.nodes().stream().flatMap(node -> node.facts().echoes().stream()).mapToLong(Echo::medianUs).max().orElse(0);
-long neededMs = Timeouts.neededTokenMs(timeouts.nodes(), slowestUs);
-if (timeouts.nodes() > 1 && timeouts.tokenMs() < neededMs) {
-    exam.report(Severity.WARNING, 0, "the token timeout of " + timeouts.tokenMs() + " ms is too short for this cluster")
-            .because(timeouts.nodes() + " nodes with round trips of " + Words.micros(slowestUs) + " need " + neededMs + " ms")
-            .remedy("Raise it to that or to the default, whichever is more.", exam.commands().setTotem(Map.of("token", Math.max(3000, neededMs))));
-}
-
+        Ring ring = exam.cluster().mainRing().orElse(null);
+        if (ring == null) {
+            return;
+        }
+        Timeouts timeouts = Timeouts.of(ring.settings());
+        long slowestUs = exam.nodes().stream()
+                .flatMap(node -> node.facts().echoes().stream())
+                .mapToLong(Echo::medianUs)
+                .max()
+                .orElse(0);
+        long neededMs = Timeouts.neededTokenMs(timeouts.nodes(), slowestUs);
+        if (timeouts.nodes() > 1 && timeouts.tokenMs() < neededMs) {
+            exam.report(
+                            Severity.WARNING,
+                            0,
+                            "the token timeout of " + timeouts.tokenMs() + " ms is too short for this cluster")
+                    .because(timeouts.nodes() + " nodes with round trips of " + Words.micros(slowestUs) + " need "
+                            + neededMs + " ms")
+                    .remedy(
+                            "Raise it to that or to the default, whichever is more.",
+                            exam.commands().setTotem(Map.of("token", Math.max(3000, neededMs))));
+        }
     }
-
-
 }

@@ -14,7 +14,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** A member of the file system's group is silent. */
 public final class SilentFileSystem extends Check {
 
-
     public SilentFileSystem() {
         super("QR-FS-001", Stage.STANDSTILL, "A member of the file system's group is silent", """
                 The process pmxcfs of a node is paused or hangs, while its engine keeps it in the group. All looks
@@ -25,24 +24,41 @@ public final class SilentFileSystem extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Tree tree = node.facts().tree();
-    Program files = node.facts().program(Program.FILES).orElse(null);
-    boolean isFrozen = node.facts().unit(Unit.FILES).filter(Unit::frozen).isPresent();
-    if (files != null && (files.stopped() || isFrozen)) {
-        report(exam, node, isFrozen ? "systemd has frozen pve-cluster.service" : "process " + files.pid() + " is in the state T (stopped)")
-                .remedy("Let it go on.", exam.commands().on(node.id(), isFrozen ? "systemctl thaw pve-cluster" : "kill -CONT " + files.pid()));
-    } else if (tree != null && tree.state() == Tree.State.SILENT && !exam.isExplained(Subject.files(node.id()))) {
-        report(exam, node, tree.mount() + " does not answer there")
-                .remedy("If that lasts, and its disk is sound, restart it.", exam.commands().on(node.id(), "systemctl restart pve-cluster"));
-    }
-}
+        for (Node node : exam.nodes()) {
+            Tree tree = node.facts().tree();
+            Program files = node.facts().program(Program.FILES).orElse(null);
+            boolean isFrozen =
+                    node.facts().unit(Unit.FILES).filter(Unit::frozen).isPresent();
+            if (files != null && (files.stopped() || isFrozen)) {
+                report(
+                                exam,
+                                node,
+                                isFrozen
+                                        ? "systemd has frozen pve-cluster.service"
+                                        : "process " + files.pid() + " is in the state T (stopped)")
+                        .remedy(
+                                "Let it go on.",
+                                exam.commands()
+                                        .on(
+                                                node.id(),
+                                                isFrozen ? "systemctl thaw pve-cluster" : "kill -CONT " + files.pid()));
+            } else if (tree != null
+                    && tree.state() == Tree.State.SILENT
+                    && !exam.isExplained(Subject.files(node.id()))) {
+                report(exam, node, tree.mount() + " does not answer there")
+                        .remedy(
+                                "If that lasts, and its disk is sound, restart it.",
+                                exam.commands().on(node.id(), "systemctl restart pve-cluster"));
+            }
+        }
     }
 
-private static Draft report(Examination exam, Node node, String evidence) {
-    return exam.report(Severity.FAILURE, node.id(), "the file system of " + node + " is silent, and can block writes on all nodes")
-            .because(evidence)
-            .explains(Subject.files(node.id()));
-}
-
+    private static Draft report(Examination exam, Node node, String evidence) {
+        return exam.report(
+                        Severity.FAILURE,
+                        node.id(),
+                        "the file system of " + node + " is silent, and can block writes on all nodes")
+                .because(evidence)
+                .explains(Subject.files(node.id()));
+    }
 }

@@ -9,7 +9,7 @@ import org.quorate.diagnosis.finding.Trouble;
 
 /** A link is slow. */
 public final class Slow extends Check {
-private static final long LIMIT_US = 5000;
+    private static final long LIMIT_US = 5000;
 
     public Slow() {
         super("QR-LINK-007", Stage.NETWORK, "A link is slow", """
@@ -20,13 +20,16 @@ private static final long LIMIT_US = 5000;
 
     @Override
     public void examine(Examination exam) {
-for (Trouble trouble : Trouble.ofEchoes(exam, Slow::isSlow, echo -> "a round trip takes " + Words.micros(echo.medianUs()))) {
-    trouble.report(exam, "is slow").remedy("Keep storage and backups off the ring's network. If it has to be so, fit the timeouts to it.", exam.commands().quorate("config advise"));
-}
+        for (Trouble trouble :
+                Trouble.ofEchoes(exam, Slow::isSlow, echo -> "a round trip takes " + Words.micros(echo.medianUs()))) {
+            trouble.report(exam, "is slow")
+                    .remedy(
+                            "Keep storage and backups off the ring's network. If it has to be so, fit the timeouts to it.",
+                            exam.commands().quorate("config advise"));
+        }
     }
 
-static boolean isSlow(Echo echo) {
-    return echo.answered() >= 10 && echo.medianUs() > LIMIT_US;
-}
-
+    static boolean isSlow(Echo echo) {
+        return echo.answered() >= 10 && echo.medianUs() > LIMIT_US;
+    }
 }

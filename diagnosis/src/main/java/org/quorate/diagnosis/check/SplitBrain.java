@@ -13,7 +13,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** Two parts have quorum at once. */
 public final class SplitBrain extends Check {
 
-
     public SplitBrain() {
         super("QR-QUORUM-001", Stage.STANDSTILL, "Two parts have quorum at once", """
                 Two rings without a common node are both quorate, as after 'pvecm expected' on a node that was only
@@ -24,19 +23,28 @@ public final class SplitBrain extends Check {
 
     @Override
     public void examine(Examination exam) {
-Ring main = exam.cluster().mainRing().filter(Ring::quorate).orElse(null);
-for (Node node : main == null ? List.<Node>of() : exam.nodes()) {
-    Ring ring = node.facts().ring();
-    if (main != null && ring != null && ring.quorate() && ring.votes() != null && Collections.disjoint(ring.members(), main.members())) {
-        exam.report(Severity.FAILURE, node.id(), "split brain: " + node + " has quorum apart from the others")
-                .because("its ring " + ring.id() + " expects " + Words.count(ring.votes().expected(), "vote") + " and has " + ring.votes().total())
-                .because("the ring " + main.id() + " of " + Words.all(main.members().stream().map(exam.cluster()::title).toList()) + " has quorum, too")
-                .remedy("Stop that node's engine now. Save what was written there, with 'quorate fs backup', before it joins again.",
-                        exam.cluster().practice() != null ? exam.commands().quorate("stop " + node.id()) : exam.commands().on(node.id(), "systemctl stop corosync"));
+        Ring main = exam.cluster().mainRing().filter(Ring::quorate).orElse(null);
+        for (Node node : main == null ? List.<Node>of() : exam.nodes()) {
+            Ring ring = node.facts().ring();
+            if (main != null
+                    && ring != null
+                    && ring.quorate()
+                    && ring.votes() != null
+                    && Collections.disjoint(ring.members(), main.members())) {
+                exam.report(Severity.FAILURE, node.id(), "split brain: " + node + " has quorum apart from the others")
+                        .because("its ring " + ring.id() + " expects "
+                                + Words.count(ring.votes().expected(), "vote") + " and has "
+                                + ring.votes().total())
+                        .because("the ring " + main.id() + " of "
+                                + Words.all(main.members().stream()
+                                        .map(exam.cluster()::title)
+                                        .toList()) + " has quorum, too")
+                        .remedy(
+                                "Stop that node's engine now. Save what was written there, with 'quorate fs backup', before it joins again.",
+                                exam.cluster().practice() != null
+                                        ? exam.commands().quorate("stop " + node.id())
+                                        : exam.commands().on(node.id(), "systemctl stop corosync"));
+            }
+        }
     }
-}
-
-    }
-
-
 }

@@ -12,7 +12,7 @@ import org.quorate.diagnosis.finding.Stage;
 
 /** An engine has stood still. */
 public final class Stalled extends Check {
-private static final Duration LATELY = Duration.ofHours(1);
+    private static final Duration LATELY = Duration.ofHours(1);
 
     public Stalled() {
         super("QR-NODE-009", Stage.PAST, "An engine has stood still", """
@@ -23,17 +23,34 @@ private static final Duration LATELY = Duration.ofHours(1);
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Ring ring = node.facts().ring();
-    List<Ring.Stall> stalls = ring == null ? List.of() : ring.stalls().stream().filter(stall -> node.facts().takenMs() - stall.atMs() < LATELY.toMillis()).toList();
-    if (!stalls.isEmpty()) {
-        exam.report(Severity.WARNING, node.id(), "the engine of " + node + " has stood still " + (stalls.size() == 1 ? "once" : stalls.size() + " times") + " in the last hour")
-                .because(stalls.stream().limit(3).map(stall -> "for " + Words.duration(stall.lengthMs()) + " at " + exam.when(node, stall.atMs())).toList())
-                .remedy("Find what ran then. When that is mended, this forgets the stalls.", exam.commands().on(node.id(), exam.cluster().practice() == null ? "corosync-cmapctl -m stats -s stats.clear.schedmiss u32 1" : exam.commands().engine("restart", node)));
+        for (Node node : exam.nodes()) {
+            Ring ring = node.facts().ring();
+            List<Ring.Stall> stalls = ring == null
+                    ? List.of()
+                    : ring.stalls().stream()
+                            .filter(stall -> node.facts().takenMs() - stall.atMs() < LATELY.toMillis())
+                            .toList();
+            if (!stalls.isEmpty()) {
+                exam.report(
+                                Severity.WARNING,
+                                node.id(),
+                                "the engine of " + node + " has stood still "
+                                        + (stalls.size() == 1 ? "once" : stalls.size() + " times")
+                                        + " in the last hour")
+                        .because(stalls.stream()
+                                .limit(3)
+                                .map(stall -> "for " + Words.duration(stall.lengthMs()) + " at "
+                                        + exam.when(node, stall.atMs()))
+                                .toList())
+                        .remedy(
+                                "Find what ran then. When that is mended, this forgets the stalls.",
+                                exam.commands()
+                                        .on(
+                                                node.id(),
+                                                exam.cluster().practice() == null
+                                                        ? "corosync-cmapctl -m stats -s stats.clear.schedmiss u32 1"
+                                                        : exam.commands().engine("restart", node)));
+            }
+        }
     }
-}
-
-    }
-
-
 }

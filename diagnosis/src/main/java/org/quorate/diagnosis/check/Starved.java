@@ -10,8 +10,8 @@ import org.quorate.diagnosis.finding.Stage;
 
 /** An engine gets too little processor time. */
 public final class Starved extends Check {
-private static final Pattern BELOW_A_SECOND = Pattern.compile("([0-9.]{1,12})(ms|us)");
-private static final int ENOUGH_MS = 500;
+    private static final Pattern BELOW_A_SECOND = Pattern.compile("([0-9.]{1,12})(ms|us)");
+    private static final int ENOUGH_MS = 500;
 
     public Starved() {
         super("QR-NODE-003", Stage.STANDSTILL, "An engine gets too little processor time", """
@@ -22,17 +22,20 @@ private static final int ENOUGH_MS = 500;
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    node.facts().unit(Unit.ENGINE).filter(unit -> isTight(unit.cpuQuota())).ifPresent(unit -> exam
-            .reportCause(node, "the engine of " + node + " is starved of processor time")
-            .because("corosync.service may use " + unit.cpuQuota() + " of each second (CPUQuota)")
-            .remedy("Take the limit away.", exam.commands().on(node.id(), "systemctl set-property corosync CPUQuota=")));
-}
+        for (Node node : exam.nodes()) {
+            node.facts()
+                    .unit(Unit.ENGINE)
+                    .filter(unit -> isTight(unit.cpuQuota()))
+                    .ifPresent(unit -> exam.reportCause(node, "the engine of " + node + " is starved of processor time")
+                            .because("corosync.service may use " + unit.cpuQuota() + " of each second (CPUQuota)")
+                            .remedy(
+                                    "Take the limit away.",
+                                    exam.commands().on(node.id(), "systemctl set-property corosync CPUQuota=")));
+        }
     }
 
-private static boolean isTight(String quota) {
-    Matcher time = BELOW_A_SECOND.matcher(quota);
-    return time.matches() && (time.group(2).equals("us") || Double.parseDouble(time.group(1)) < ENOUGH_MS);
-}
-
+    private static boolean isTight(String quota) {
+        Matcher time = BELOW_A_SECOND.matcher(quota);
+        return time.matches() && (time.group(2).equals("us") || Double.parseDouble(time.group(1)) < ENOUGH_MS);
+    }
 }

@@ -16,7 +16,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** Services around the cluster have failed. */
 public final class StoppedServices extends Check {
 
-
     public StoppedServices() {
         super("QR-SVC-003", Stage.SERVICE, "Services around the cluster have failed", """
                 A service that needs the engine or the file system has failed. The remedy starts all that are down,
@@ -26,41 +25,56 @@ public final class StoppedServices extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    List<Unit> failed = node.facts().units().stream()
-            .filter(unit -> unit.state().equals("failed") && !List.of(Unit.ENGINE, Unit.FILES, Unit.DEVICE).contains(unit.name()))
-            .toList();
-    if (!failed.isEmpty() && !exam.isExplained(Subject.files(node.id()))) {
-        exam.report(Severity.WARNING, node.id(), Words.all(failed.stream().map(Unit::name).toList()) + " on " + node + (failed.size() == 1 ? " has" : " have") + " failed")
-                .because(failed.stream().map(unit -> state(exam, node, unit)).toList())
-                .remedy("Start them in their order. 'journalctl -u NAME' tells why they failed.", start(exam, node, failed.getFirst().name()));
+        for (Node node : exam.nodes()) {
+            List<Unit> failed = node.facts().units().stream()
+                    .filter(unit -> unit.state().equals("failed")
+                            && !List.of(Unit.ENGINE, Unit.FILES, Unit.DEVICE).contains(unit.name()))
+                    .toList();
+            if (!failed.isEmpty() && !exam.isExplained(Subject.files(node.id()))) {
+                exam.report(
+                                Severity.WARNING,
+                                node.id(),
+                                Words.all(failed.stream().map(Unit::name).toList()) + " on " + node
+                                        + (failed.size() == 1 ? " has" : " have") + " failed")
+                        .because(failed.stream()
+                                .map(unit -> state(exam, node, unit))
+                                .toList())
+                        .remedy(
+                                "Start them in their order. 'journalctl -u NAME' tells why they failed.",
+                                start(exam, node, failed.getFirst().name()));
+            }
+        }
     }
-}
+
+    static String state(Examination exam, Node node, Unit unit) {
+        return unit.name() + ".service is " + (unit.masked() ? "masked and " : "") + unit.state() + " since "
+                + exam.when(node, node.facts().takenMs() - unit.ageMs())
+                + (unit.result().equals("success") ? "" : " (" + unit.result() + ", status " + unit.status() + ')');
     }
 
-static String state(Examination exam, Node node, Unit unit) {
-    return unit.name() + ".service is " + (unit.masked() ? "masked and " : "") + unit.state() + " since " + exam.when(node, node.facts().takenMs() - unit.ageMs())
-            + (unit.result().equals("success") ? "" : " (" + unit.result() + ", status " + unit.status() + ')');
-}
+    /** That one and all that should run and do not; the facts have them in their order. */
+    static String start(Examination exam, Node node, String wanted) {
+        List<Unit> down = node.facts().units().stream()
+                .filter(unit -> unit.name().equals(wanted)
+                        || unit.state().equals("failed")
+                        || (!unit.isActive() && isNeeded(node, unit)))
+                .toList();
+        Stream<String> unmask =
+                down.stream().filter(Unit::masked).map(unit -> "systemctl unmask " + Commands.name(unit.name()));
+        Stream<String> reset = down.stream()
+                .filter(unit -> unit.state().equals("failed"))
+                .map(unit -> "systemctl reset-failed " + Commands.name(unit.name()));
+        Stream<String> start = down.stream().map(unit -> "systemctl start " + Commands.name(unit.name()));
+        String all =
+                Stream.of(unmask, reset, start).flatMap(commands -> commands).collect(Collectors.joining(" && "));
+        return exam.commands().on(node.id(), all.isEmpty() ? "pmxcfs" : all);
+    }
 
-/** That one and all that should run and do not; the facts have them in their order. */
-static String start(Examination exam, Node node, String wanted) {
-    List<Unit> down = node.facts().units().stream()
-            .filter(unit -> unit.name().equals(wanted) || unit.state().equals("failed") || (!unit.isActive() && isNeeded(node, unit)))
-            .toList();
-    Stream<String> unmask = down.stream().filter(Unit::masked).map(unit -> "systemctl unmask " + Commands.name(unit.name()));
-    Stream<String> reset = down.stream().filter(unit -> unit.state().equals("failed")).map(unit -> "systemctl reset-failed " + Commands.name(unit.name()));
-    Stream<String> start = down.stream().map(unit -> "systemctl start " + Commands.name(unit.name()));
-    String all = Stream.of(unmask, reset, start).flatMap(commands -> commands).collect(Collectors.joining(" && "));
-    return exam.commands().on(node.id(), all.isEmpty() ? "pmxcfs" : all);
-}
-
-private static boolean isNeeded(Node node, Unit unit) {
-    return switch (unit.name()) {
-        case Unit.FILES -> node.facts().tree() != null;
-        case Unit.ENGINE -> node.facts().conf() != null;
-        default -> false;
-    };
-}
-
+    private static boolean isNeeded(Node node, Unit unit) {
+        return switch (unit.name()) {
+            case Unit.FILES -> node.facts().tree() != null;
+            case Unit.ENGINE -> node.facts().conf() != null;
+            default -> false;
+        };
+    }
 }

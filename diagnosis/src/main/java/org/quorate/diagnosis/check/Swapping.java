@@ -8,7 +8,6 @@ import org.quorate.diagnosis.finding.Stage;
 /** A node's cluster processes are swapped out. */
 public final class Swapping extends Check {
 
-
     public Swapping() {
         super("QR-NODE-005", Stage.MACHINE, "A node's cluster processes are swapped out", """
                 A quarter or more of the engine or the file system is in swap. Each page that they need again stops
@@ -18,15 +17,20 @@ public final class Swapping extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    node.facts().programs().stream().filter(each -> each.swappedKib() > 0 && 3 * each.swappedKib() >= each.residentKib()).findFirst().ifPresent(program -> exam
-            .reportCause(node, program.name() + " on " + node + " is swapped out")
-            .because((program.swappedKib() >> 10) + " MiB of it are in swap, " + (program.residentKib() >> 10) + " MiB in memory")
-            .remedy("Free memory there. This keeps the two services out of swap from now on.",
-                    exam.commands().on(node.id(), "systemctl set-property corosync MemorySwapMax=0 && systemctl set-property pve-cluster MemorySwapMax=0")));
-}
-
+        for (Node node : exam.nodes()) {
+            node.facts().programs().stream()
+                    .filter(each -> each.swappedKib() > 0 && 3 * each.swappedKib() >= each.residentKib())
+                    .findFirst()
+                    .ifPresent(
+                            program -> exam.reportCause(node, program.name() + " on " + node + " is swapped out")
+                                    .because((program.swappedKib() >> 10) + " MiB of it are in swap, "
+                                            + (program.residentKib() >> 10) + " MiB in memory")
+                                    .remedy(
+                                            "Free memory there. This keeps the two services out of swap from now on.",
+                                            exam.commands()
+                                                    .on(
+                                                            node.id(),
+                                                            "systemctl set-property corosync MemorySwapMax=0 && systemctl set-property pve-cluster MemorySwapMax=0")));
+        }
     }
-
-
 }

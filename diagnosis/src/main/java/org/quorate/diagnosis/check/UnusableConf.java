@@ -16,7 +16,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** No engine starts with this corosync.conf. */
 public final class UnusableConf extends Check {
 
-
     public UnusableConf() {
         super("QR-CONF-003", Stage.CONFIGURATION, "No engine starts with this corosync.conf", """
                 The file has an error, or its key is missing. A running engine goes on with what it has read, so
@@ -26,41 +25,61 @@ public final class UnusableConf extends Check {
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    Conf conf = node.facts().conf();
-    if (exam.isExplained(Subject.conf(node.id()))) {
-        continue;
+        for (Node node : exam.nodes()) {
+            Conf conf = node.facts().conf();
+            if (exam.isExplained(Subject.conf(node.id()))) {
+                continue;
+            }
+            if (conf != null && !conf.refusal().isEmpty() && !lacksOnlyItsAddress(node, conf)) {
+                boolean isKey = conf.settings().isEncrypted()
+                        && conf.refusal().contains(conf.settings().text("totem.keyfile"));
+                Draft draft = exam.reportCause(
+                                node, "no engine starts with the " + (isKey ? "key" : "corosync.conf") + " of " + node)
+                        .because(conf.refusal())
+                        .explains(Subject.conf(node.id()));
+                model(exam, _ -> isKey)
+                        .ifPresentOrElse(
+                                model -> draft.remedy(
+                                        "Give it the key of " + model.name() + '.',
+                                        exam.commands().takeKey(node, model)),
+                                () -> remedy(exam, node, draft, _ -> true));
+            } else if (conf == null
+                    && !node.facts().unknown().containsKey(NodeFacts.CONF)
+                    && exam.cluster().answers().size() > 1) {
+                remedy(
+                        exam,
+                        node,
+                        exam.reportCause(node, node + " has no corosync.conf")
+                                .because("the others list it")
+                                .explains(Subject.conf(node.id())),
+                        _ -> true);
+            }
+        }
     }
-    if (conf != null && !conf.refusal().isEmpty() && !lacksOnlyItsAddress(node, conf)) {
-        boolean isKey = conf.settings().isEncrypted() && conf.refusal().contains(conf.settings().text("totem.keyfile"));
-        Draft draft = exam.reportCause(node, "no engine starts with the " + (isKey ? "key" : "corosync.conf") + " of " + node)
-                .because(conf.refusal())
-                .explains(Subject.conf(node.id()));
-        model(exam, _ -> isKey).ifPresentOrElse(
-                model -> draft.remedy("Give it the key of " + model.name() + '.', exam.commands().takeKey(node, model)),
-                () -> remedy(exam, node, draft, _ -> true));
-    } else if (conf == null && !node.facts().unknown().containsKey(NodeFacts.CONF) && exam.cluster().answers().size() > 1) {
-        remedy(exam, node, exam.reportCause(node, node + " has no corosync.conf").because("the others list it").explains(Subject.conf(node.id())), _ -> true);
-    }
-}
+
+    /** Then the file is right, and the network is not. */
+    private static boolean lacksOnlyItsAddress(Node node, Conf conf) {
+        return node.facts().ring() != null
+                && conf.refusal().contains("No valid name found")
+                && conf.settings().nodes().equals(node.facts().settings().nodes());
     }
 
-/** Then the file is right, and the network is not. */
-private static boolean lacksOnlyItsAddress(Node node, Conf conf) {
-    return node.facts().ring() != null && conf.refusal().contains("No valid name found") && conf.settings().nodes().equals(node.facts().settings().nodes());
-}
+    private static Optional<Node> model(Examination exam, Predicate<Conf> isGood) {
+        return exam.nodes().stream()
+                .filter(each -> Stream.ofNullable(each.facts().conf())
+                        .anyMatch(conf -> conf.refusal().isEmpty() && isGood.test(conf)))
+                .max(Comparator.comparing(each -> each.facts().isQuorate()));
+    }
 
-private static Optional<Node> model(Examination exam, Predicate<Conf> isGood) {
-    return exam.nodes().stream()
-            .filter(each -> Stream.ofNullable(each.facts().conf()).anyMatch(conf -> conf.refusal().isEmpty() && isGood.test(conf)))
-            .max(Comparator.comparing(each -> each.facts().isQuorate()));
-}
-
-/** The file of a node that has a good one, if there is such a node. */
-static void remedy(Examination exam, Node node, Draft draft, Predicate<Conf> isGood) {
-    model(exam, isGood).ifPresentOrElse(
-            model -> draft.remedy("Give it the file of " + model.name() + ", and restart its engine.", exam.commands().takeConf(node, model)),
-            () -> draft.remedy("Correct the file. This lists all its errors.", exam.commands().on(node.id(), "quorate config check")));
-}
-
+    /** The file of a node that has a good one, if there is such a node. */
+    static void remedy(Examination exam, Node node, Draft draft, Predicate<Conf> isGood) {
+        model(exam, isGood)
+                .ifPresentOrElse(
+                        model -> draft.remedy(
+                                "Give it the file of " + model.name() + ", and restart its engine.",
+                                exam.commands().takeConf(node, model)),
+                        () -> draft.remedy(
+                                "Correct the file. This lists all its errors.",
+                                exam.commands().on(node.id(), "quorate config check")));
+    }
 }

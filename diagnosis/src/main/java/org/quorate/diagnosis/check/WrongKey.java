@@ -12,7 +12,6 @@ import org.quorate.diagnosis.finding.Subject;
 /** Nodes have different keys. */
 public final class WrongKey extends Check {
 
-
     public WrongKey() {
         super("QR-CONF-006", Stage.CONFIGURATION, "Nodes have different keys", """
                 The fingerprints of the nodes' authkey files differ. Packets with another key are dropped, so the
@@ -22,19 +21,24 @@ public final class WrongKey extends Check {
 
     @Override
     public void examine(Examination exam) {
-List<Node> sound = exam.nodes().stream().filter(node -> !exam.isExplained(Subject.conf(node.id()))).toList();
-for (Dissent dissent : Dissent.among(sound, WrongKey::fingerprint)) {
-    Node node = dissent.node();
-    exam.reportCause(node, node + " has another key than " + dissent.model())
-            .because("the fingerprint of " + node.facts().written().text("totem.keyfile") + " is " + dissent.value() + " there, and " + dissent.modelValue() + " on " + dissent.model().name())
-            .explains(Subject.conf(node.id()))
-            .remedy("Give it the key of " + dissent.model().name() + ", and restart its engine.", exam.commands().takeKey(node, dissent.model()));
-}
+        List<Node> sound = exam.nodes().stream()
+                .filter(node -> !exam.isExplained(Subject.conf(node.id())))
+                .toList();
+        for (Dissent dissent : Dissent.among(sound, WrongKey::fingerprint)) {
+            Node node = dissent.node();
+            exam.reportCause(node, node + " has another key than " + dissent.model())
+                    .because("the fingerprint of " + node.facts().written().text("totem.keyfile") + " is "
+                            + dissent.value() + " there, and " + dissent.modelValue() + " on "
+                            + dissent.model().name())
+                    .explains(Subject.conf(node.id()))
+                    .remedy(
+                            "Give it the key of " + dissent.model().name() + ", and restart its engine.",
+                            exam.commands().takeKey(node, dissent.model()));
+        }
     }
 
-private static String fingerprint(Node node) {
-    Conf conf = node.facts().conf();
-    return conf == null ? "" : conf.keyFingerprint();
-}
-
+    private static String fingerprint(Node node) {
+        Conf conf = node.facts().conf();
+        return conf == null ? "" : conf.keyFingerprint();
+    }
 }

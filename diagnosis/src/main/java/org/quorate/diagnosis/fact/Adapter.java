@@ -12,4 +12,11 @@ import java.util.Map;
  * @param shaper {@code tbf}, {@code htb} or {@code netem} if such a queue is its root, else empty; gathered only while a link is bad
  */
 public record Adapter(
-        String name, boolean up, boolean carrier, int mtu, Map<String, Integer> addresses, boolean wireless, List<String> guests, String shaper) {}
+        String name,
+        boolean up,
+        boolean carrier,
+        int mtu,
+        Map<String, Integer> addresses,
+        boolean wireless,
+        List<String> guests,
+        String shaper) {}

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param practice {@code null} for real machines; for a cluster of {@code quorate up} what its commands need behind them: {@code --dir DIR}
  *     with a blank in front, or nothing
  */
-public record ClusterFacts(Node own, List<Answer> answers, @Nullable String practice) {
+public record ClusterFacts(
+        Node own, List<Answer> answers, @Nullable String practice) {
     public ClusterFacts {
         answers = answers.stream().sorted(Comparator.comparingLong(Answer::id)).toList();
     }
@@ -53,7 +54,8 @@ public record ClusterFacts(Node own, List<Answer> answers, @Nullable String prac
     public Optional<Ring> mainRing() {
         return Stream.concat(Stream.of(own), nodes().stream())
                 .flatMap(node -> Stream.ofNullable(node.facts().ring()))
-                .max(Comparator.comparing(Ring::quorate).thenComparingInt(ring -> ring.members().size()));
+                .max(Comparator.comparing(Ring::quorate)
+                        .thenComparingInt(ring -> ring.members().size()));
     }
 
     /** Whether the node is in the {@linkplain #mainRing ring that counts}. */

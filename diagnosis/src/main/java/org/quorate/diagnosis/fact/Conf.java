@@ -11,4 +11,9 @@ import java.util.Map;
  * @param keyFingerprint tells equal keys from others, and nothing else; empty if no key is used or it cannot be read
  */
 public record Conf(
-        String file, long changedMs, Settings settings, String refusal, Map<String, String> resolved, String keyFingerprint) {}
+        String file,
+        long changedMs,
+        Settings settings,
+        String refusal,
+        Map<String, String> resolved,
+        String keyFingerprint) {}

@@ -8,7 +8,8 @@ package org.quorate.diagnosis.fact;
  * @param claimedMtu of the local interface
  * @param passingMtu the largest of some usual packet sizes that came back; 0 if none did
  */
-public record Echo(long node, int link, int sent, int answered, long medianUs, long spreadUs, int claimedMtu, int passingMtu) {
+public record Echo(
+        long node, int link, int sent, int answered, long medianUs, long spreadUs, int claimedMtu, int passingMtu) {
     /** 0..1. */
     public double loss() {
         return sent == 0 ? 0 : 1 - (double) answered / sent;

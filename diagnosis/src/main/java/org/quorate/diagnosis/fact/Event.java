@@ -13,7 +13,16 @@ import java.util.List;
  * @param cause of a ring: {@code start}, {@code join}, {@code leave}, {@code gone}, {@code silent}, {@code token-timeout}, {@code failure} (that another node has noticed) or {@code other}
  * @param text see {@link Kind}
  */
-public record Event(long atMs, Kind kind, long node, int link, long amount, List<Long> joined, List<Long> left, String cause, String text) {
+public record Event(
+        long atMs,
+        Kind kind,
+        long node,
+        int link,
+        long amount,
+        List<Long> joined,
+        List<Long> left,
+        String cause,
+        String text) {
     /** Where nothing else is said, the text is the log's line. */
     public enum Kind {
         STARTED,

@@ -9,6 +9,7 @@ package org.quorate.diagnosis.fact;
  * @param text as the filter's own tool prints it
  * @param node the other end of the link that it may hit
  */
-public record FilterRule(String family, String table, String chain, boolean outgoing, long handle, String text, long node, int link) {
+public record FilterRule(
+        String family, String table, String chain, boolean outgoing, long handle, String text, long node, int link) {
     public static final String IPTABLES = "iptables-legacy";
 }

@@ -54,7 +54,23 @@ public record NodeFacts(
     /** Of a node about which nothing could be found out. */
     public static NodeFacts unknown(String host, long nowMs, String reason) {
         return new NodeFacts(
-                0, host, "", nowMs, null, null, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), null, null, null, List.of(), List.of(),
+                0,
+                host,
+                "",
+                nowMs,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                List.of(),
+                List.of(),
                 Map.of(RING, reason, CONF, reason, PROGRAMS, reason));
     }
 
@@ -83,11 +99,15 @@ public record NodeFacts(
     }
 
     public Optional<Link> link(long node, int link) {
-        return links().stream().filter(each -> each.node() == node && each.link() == link).findFirst();
+        return links().stream()
+                .filter(each -> each.node() == node && each.link() == link)
+                .findFirst();
     }
 
     public Optional<Echo> echo(long node, int link) {
-        return echoes.stream().filter(each -> each.node() == node && each.link() == link).findFirst();
+        return echoes.stream()
+                .filter(each -> each.node() == node && each.link() == link)
+                .findFirst();
     }
 
     /** Numeric, on a link, as this node understands it; empty if that is not known. */
@@ -97,14 +117,19 @@ public record NodeFacts(
                 .map(each -> each.node() == node ? each.remote() : each.local())
                 .findFirst()
                 .orElse("");
-        String listed = settings().node(node).map(each -> each.addresses().get(link)).orElse("");
-        return !running.isEmpty() ? running : conf == null ? listed : conf.resolved().getOrDefault(listed, listed);
+        String listed =
+                settings().node(node).map(each -> each.addresses().get(link)).orElse("");
+        return !running.isEmpty()
+                ? running
+                : conf == null ? listed : conf.resolved().getOrDefault(listed, listed);
     }
 
     /** The interface that has this node's address on a link. */
     public Optional<Adapter> adapter(int link) {
         String own = addressOf(nodeId, link);
-        return adapters.stream().filter(each -> each.addresses().containsKey(own)).findFirst();
+        return adapters.stream()
+                .filter(each -> each.addresses().containsKey(own))
+                .findFirst();
     }
 
     public boolean isQuorate() {

@@ -37,7 +37,8 @@ public record Ring(
      * @param flags the names of {@code VoteInfo.Flag} in lower case, such as {@code two_node} and {@code device_cast_vote}
      * @param ofMembers by node id
      */
-    public record Votes(long expected, long total, long quorum, List<String> flags, long ofDevice, Map<Long, Long> ofMembers) {}
+    public record Votes(
+            long expected, long total, long quorum, List<String> flags, long ofDevice, Map<Long, Long> ofMembers) {}
 
     /** A time in which the engine was not scheduled. */
     public record Stall(long atMs, long lengthMs) {}

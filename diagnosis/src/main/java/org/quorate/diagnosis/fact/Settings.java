@@ -16,7 +16,8 @@ public record Settings(Map<String, String> values) {
     public static final Settings NONE = new Settings(Map.of());
 
     /** What may differ, and what an engine writes into its map itself. */
-    private static final Pattern OF_ONE_NODE = Pattern.compile(".*\\.(keyfile|nodeid|bindnetaddr|mcastaddr|crypto_model)");
+    private static final Pattern OF_ONE_NODE =
+            Pattern.compile(".*\\.(keyfile|nodeid|bindnetaddr|mcastaddr|crypto_model)");
 
     private static final int LINKS = 8;
     private static final int FIRST_PORT = 5405;
@@ -79,7 +80,11 @@ public record Settings(Map<String, String> values) {
 
     /** The numbers of the links, ascending. */
     public List<Integer> links() {
-        return nodes().stream().flatMap(each -> each.addresses().keySet().stream()).distinct().sorted().toList();
+        return nodes().stream()
+                .flatMap(each -> each.addresses().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The UDP port of a link. */
@@ -91,7 +96,9 @@ public record Settings(Map<String, String> values) {
     /** The keys that all nodes should have alike, without the node list. */
     public SortedMap<String, String> shared() {
         SortedMap<String, String> shared = new TreeMap<>(values);
-        shared.keySet().removeIf(key -> !key.matches("(totem|quorum)\\..*") || OF_ONE_NODE.matcher(key).matches());
+        shared.keySet()
+                .removeIf(key -> !key.matches("(totem|quorum)\\..*")
+                        || OF_ONE_NODE.matcher(key).matches());
         return shared;
     }
 
@@ -100,15 +107,21 @@ public record Settings(Map<String, String> values) {
         Stream<String> keys = Stream.concat(shared().keySet().stream(), other.shared().keySet().stream())
                 .distinct()
                 .filter(key -> !text(key).equals(other.text(key)))
-                .sorted(Comparator.comparing((String key) -> !key.endsWith(".config_version")).thenComparing(String::length));
-        return Stream.concat(keys, Set.copyOf(nodes()).equals(Set.copyOf(other.nodes())) ? Stream.of() : Stream.of("nodelist")).toList();
+                .sorted(Comparator.comparing((String key) -> !key.endsWith(".config_version"))
+                        .thenComparing(String::length));
+        return Stream.concat(
+                        keys,
+                        Set.copyOf(nodes()).equals(Set.copyOf(other.nodes())) ? Stream.of() : Stream.of("nodelist"))
+                .toList();
     }
 
     /** The first few of these keys with their values, for people. */
     public String quote(List<String> keys) {
         return Words.all(keys.stream()
                 .limit(3)
-                .map(key -> key.equals("nodelist") ? "a list of " + nodes().size() + " nodes" : key + ' ' + values.getOrDefault(key, "not set"))
+                .map(key -> key.equals("nodelist")
+                        ? "a list of " + nodes().size() + " nodes"
+                        : key + ' ' + values.getOrDefault(key, "not set"))
                 .toList());
     }
 

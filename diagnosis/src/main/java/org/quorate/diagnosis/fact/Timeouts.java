@@ -10,7 +10,10 @@ public record Timeouts(long tokenMs, long consensusMs, int nodes) {
     public static final long WATCHDOG_LIMIT_MS = 45_000;
 
     public static Timeouts of(Settings settings) {
-        return new Timeouts(settings.number("totem.token"), settings.number("totem.consensus"), settings.nodes().size());
+        return new Timeouts(
+                settings.number("totem.token"),
+                settings.number("totem.consensus"),
+                settings.nodes().size());
     }
 
     /** From the silence of a node until the others have a ring without it. */

@@ -12,7 +12,16 @@ package org.quorate.diagnosis.fact;
  * @param frozen by {@code systemctl freeze}
  * @param cpuQuota processor time a second, such as {@code 50ms}; empty without a limit
  */
-public record Unit(String name, String state, long ageMs, String result, int status, boolean enabled, boolean masked, boolean frozen, String cpuQuota) {
+public record Unit(
+        String name,
+        String state,
+        long ageMs,
+        String result,
+        int status,
+        boolean enabled,
+        boolean masked,
+        boolean frozen,
+        String cpuQuota) {
     public static final String ENGINE = "corosync";
     public static final String FILES = "pve-cluster";
     public static final String DEVICE = "corosync-qdevice";

@@ -51,8 +51,8 @@ public final class Words {
     public static String moment(long atMs, long nowMs, ZoneId zone) {
         ZonedDateTime at = Instant.ofEpochMilli(atMs).atZone(zone);
         boolean today = at.toLocalDate().equals(LocalDate.ofInstant(Instant.ofEpochMilli(nowMs), zone));
-        return DateTimeFormatter.ofPattern(today ? "HH:mm:ss" : "EEEE HH:mm:ss", Locale.US).format(at)
-                + ", " + duration(nowMs - atMs) + " ago";
+        return DateTimeFormatter.ofPattern(today ? "HH:mm:ss" : "EEEE HH:mm:ss", Locale.US)
+                        .format(at) + ", " + duration(nowMs - atMs) + " ago";
     }
 
     /** Such as {@code a, b and c}. */

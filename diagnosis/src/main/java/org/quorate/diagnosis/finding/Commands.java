@@ -27,12 +27,17 @@ public final class Commands {
             return command;
         }
         // scp may have to ask about a host's key
-        return "ssh " + (command.contains("scp ") ? "-t " : "") + (isMountSilent(node) ? "-o PubkeyAuthentication=no " : "") + Words.quoted("root@" + address(node)) + ' ' + Words.quoted(command);
+        return "ssh " + (command.contains("scp ") ? "-t " : "")
+                + (isMountSilent(node) ? "-o PubkeyAuthentication=no " : "") + Words.quoted("root@" + address(node))
+                + ' ' + Words.quoted(command);
     }
 
     /** Root's authorized_keys is in /etc/pve, and sshd would wait for that. */
     private boolean isMountSilent(long node) {
-        return cluster.node(node).map(each -> each.facts().tree()).filter(tree -> tree.state() == Tree.State.SILENT).isPresent();
+        return cluster.node(node)
+                .map(each -> each.facts().tree())
+                .filter(tree -> tree.state() == Tree.State.SILENT)
+                .isPresent();
     }
 
     private String address(long node) {
@@ -47,7 +52,8 @@ public final class Commands {
     private String engineHere(String verb, Node node) {
         String practice = cluster.practice();
         if (practice != null) {
-            return (verb.equals("start") ? "" : "quorate stop " + node.id() + practice + "; ") + "quorate start " + node.id() + practice;
+            return (verb.equals("start") ? "" : "quorate stop " + node.id() + practice + "; ") + "quorate start "
+                    + node.id() + practice;
         }
         if (node.facts().unit(Unit.ENGINE).isEmpty()) {
             return verb.equals("start") ? "corosync" : "corosync-cfgtool -H; sleep 2; corosync";
@@ -61,7 +67,11 @@ public final class Commands {
     }
 
     public String takeKey(Node to, Node from) {
-        return take(to, from, from.facts().written().text("totem.keyfile"), to.facts().written().text("totem.keyfile"));
+        return take(
+                to,
+                from,
+                from.facts().written().text("totem.keyfile"),
+                to.facts().written().text("totem.keyfile"));
     }
 
     private static String file(Node node) {
@@ -78,8 +88,11 @@ public final class Commands {
         String fresh = Words.quoted(absolute(target) + ".new");
         return on(
                 to.id(),
-                "scp -p " + Words.quoted("root@" + (address.contains(":") ? '[' + address + ']' : address) + ':' + harmless(source)) + ' ' + fresh
-                        + " && mv -b " + fresh + ' ' + Words.quoted(absolute(target)) + " && " + engineHere("restart", to));
+                "scp -p "
+                        + Words.quoted("root@" + (address.contains(":") ? '[' + address + ']' : address) + ':'
+                                + harmless(source))
+                        + ' ' + fresh + " && mv -b " + fresh + ' ' + Words.quoted(absolute(target)) + " && "
+                        + engineHere("restart", to));
     }
 
     /** A name that a node has told, as neither an option nor anything that a program such as nft could read as its language. */
@@ -115,18 +128,24 @@ public final class Commands {
         if (cluster.practice() != null) {
             return quorate("config advise");
         }
-        String expression = new TreeMap<>(values).entrySet().stream()
-                .map(each -> "/^\\s*" + each.getKey() + ":/d; s/^totem\\s*\\{/&\\n  " + each.getKey() + ": " + each.getValue() + '/')
-                .collect(Collectors.joining("; "));
+        String expression = new TreeMap<>(values)
+                .entrySet().stream()
+                        .map(each -> "/^\\s*" + each.getKey() + ":/d; s/^totem\\s*\\{/&\\n  " + each.getKey() + ": "
+                                + each.getValue() + '/')
+                        .collect(Collectors.joining("; "));
         long version = cluster.own().facts().settings().version() + 1;
-        String edit = "sed -E -e " + Words.quoted(expression) + " -e " + Words.quoted("s/(config_version:).*/\\1 " + version + '/');
+        String edit = "sed -E -e " + Words.quoted(expression) + " -e "
+                + Words.quoted("s/(config_version:).*/\\1 " + version + '/');
         return cluster.own().facts().tree() != null
-                ? edit + " /etc/pve/corosync.conf >/etc/pve/corosync.conf.new && mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf"
+                ? edit
+                        + " /etc/pve/corosync.conf >/etc/pve/corosync.conf.new && mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf"
                 : forAll(edit + " -i.old " + Words.quoted(absolute(file(cluster.own())))) + " && corosync-cfgtool -R";
     }
 
     private String forAll(String command) {
-        return cluster.answers().stream().map(answer -> on(answer.id(), command)).collect(Collectors.joining(" && "));
+        return cluster.answers().stream()
+                .map(answer -> on(answer.id(), command))
+                .collect(Collectors.joining(" && "));
     }
 
     /** A command of {@code quorate} that is about this cluster. */

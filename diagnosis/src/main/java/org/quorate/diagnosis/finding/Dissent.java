@@ -20,7 +20,8 @@ public record Dissent(Node node, String value, Node model, String modelValue) {
     public static List<Dissent> among(List<Node> nodes, Function<Node, String> question) {
         Map<Node, String> answers = new java.util.IdentityHashMap<>();
         nodes.forEach(node -> answers.put(node, question.apply(node)));
-        List<Node> telling = nodes.stream().filter(node -> !"".equals(answers.get(node))).toList();
+        List<Node> telling =
+                nodes.stream().filter(node -> !"".equals(answers.get(node))).toList();
         Function<Node, String> answer = node -> Objects.requireNonNull(answers.get(node));
         Optional<Node> model = telling.stream()
                 .max(Comparator.<Node, Boolean>comparing(node -> node.facts().isQuorate())
@@ -55,7 +56,9 @@ public record Dissent(Node node, String value, Node model, String modelValue) {
                 .because(node.name() + " has " + value + ", " + model.name() + " has " + modelValue)
                 .because("its file was changed at " + exam.when(node, conf.changedMs()))
                 .explains(Subject.conf(node.id()));
-        draft.remedy("Give it the file of " + model.name() + ", and restart its engine.", exam.commands().takeConf(node, model));
+        draft.remedy(
+                "Give it the file of " + model.name() + ", and restart its engine.",
+                exam.commands().takeConf(node, model));
         return draft;
     }
 }

@@ -45,7 +45,10 @@ public final class Examination {
 
     /** The most urgent first. */
     public List<Finding> findings() {
-        return drafts.stream().map(Draft::finish).sorted(Comparator.comparing(Finding::severity)).toList();
+        return drafts.stream()
+                .map(Draft::finish)
+                .sorted(Comparator.comparing(Finding::severity))
+                .toList();
     }
 
     public ClusterFacts cluster() {
@@ -90,13 +93,17 @@ public final class Examination {
 
     /** Whether a node is not in the ring that counts, or is all of it and has no quorum. */
     public boolean isOut(long node) {
-        return !cluster.isIn(node) || cluster.mainRing().filter(ring -> !ring.quorate() && ring.members().size() == 1).isPresent();
+        return !cluster.isIn(node)
+                || cluster.mainRing()
+                        .filter(ring -> !ring.quorate() && ring.members().size() == 1)
+                        .isPresent();
     }
 
     /** Whether an earlier check has found the cause of what is wrong with it. */
     public boolean isExplained(Subject subject) {
         // a wrong file is worth telling whatever else the node has
-        return explained.contains(subject) || (subject.part() != Subject.Part.CONF && explained.contains(Subject.node(subject.node())));
+        return explained.contains(subject)
+                || (subject.part() != Subject.Part.CONF && explained.contains(Subject.node(subject.node())));
     }
 
     /** The same for either end of a link. */

@@ -13,4 +13,11 @@ import java.util.List;
  * @param command for root's shell on the node that has asked; empty if hands are needed
  */
 public record Finding(
-        String code, Severity severity, Stage stage, long node, String headline, List<String> evidence, String advice, String command) {}
+        String code,
+        Severity severity,
+        Stage stage,
+        long node,
+        String headline,
+        List<String> evidence,
+        String advice,
+        String command) {}

@@ -35,7 +35,11 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
             node.facts().echoes().stream()
                     .filter(isBad)
                     .forEach(echo -> ways.add(new Way(
-                            node.id(), echo.node(), echo.link(), "from " + node.name() + " to " + exam.cluster().title(echo.node()) + ": " + words.apply(echo))));
+                            node.id(),
+                            echo.node(),
+                            echo.link(),
+                            "from " + node.name() + " to " + exam.cluster().title(echo.node()) + ": "
+                                    + words.apply(echo))));
         }
         return of(exam, ways);
     }
@@ -50,13 +54,18 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
             List<Way> ofLink = left.stream().filter(way -> way.link == link).toList();
             long node = ofLink.stream()
                     .flatMap(way -> Stream.of(way.to, way.from))
-                    .max(Comparator.comparingLong(id -> ofLink.stream().filter(way -> way.touches(id)).count()))
+                    .max(Comparator.comparingLong(
+                            id -> ofLink.stream().filter(way -> way.touches(id)).count()))
                     .orElseThrow();
             List<Way> its = ofLink.stream().filter(way -> way.touches(node)).toList();
             troubles.add(new Trouble(
                     link,
                     node,
-                    its.stream().map(way -> way.from == node ? way.to : way.from).distinct().sorted().toList(),
+                    its.stream()
+                            .map(way -> way.from == node ? way.to : way.from)
+                            .distinct()
+                            .sorted()
+                            .toList(),
                     its.stream().map(Way::evidence).limit(MOST_LINES).toList()));
             left.removeAll(its);
         }
@@ -66,12 +75,17 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
     /** Such as {@code link 1 between pve3 (node 3) and pve1 (node 1)}. */
     public String title(ClusterFacts cluster) {
         return "link " + link + " between " + cluster.title(node) + " and "
-                + (others.size() > 2 ? others.size() + " other nodes" : String.join(", ", others.stream().map(cluster::title).toList()));
+                + (others.size() > 2
+                        ? others.size() + " other nodes"
+                        : String.join(", ", others.stream().map(cluster::title).toList()));
     }
 
     /** A warning, or a failure if the node is out of the ring. */
     public Draft report(Examination exam, String what) {
-        return exam.report(exam.isOut(node) ? Severity.FAILURE : Severity.WARNING, node, title(exam.cluster()) + ' ' + what)
+        return exam.report(
+                        exam.isOut(node) ? Severity.FAILURE : Severity.WARNING,
+                        node,
+                        title(exam.cluster()) + ' ' + what)
                 .because(evidence)
                 .explains(Subject.link(node, link));
     }
@@ -79,6 +93,12 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
     /** What shows the errors and the speed of the interface at the blamed end; at this one if that has not answered. */
     public String look(Examination exam) {
         Node at = exam.cluster().node(node).orElse(exam.cluster().own());
-        return exam.commands().on(at.id(), at.facts().adapter(link).map(each -> "ip -s -s link show dev " + Words.quoted(each.name())).orElse("ip -s link"));
+        return exam.commands()
+                .on(
+                        at.id(),
+                        at.facts()
+                                .adapter(link)
+                                .map(each -> "ip -s -s link show dev " + Words.quoted(each.name()))
+                                .orElse("ip -s link"));
     }
 }

@@ -28,10 +28,13 @@ final class AdapterSource {
         List<String> wireless = listed("wireless");
         List<Adapter> adapters = new ArrayList<>();
         for (String name : listed("dev")) {
-            List<InterfaceAddress> own = all.stream().filter(each -> each.interfaceName().split(":")[0].equals(name)).toList();
+            List<InterfaceAddress> own = all.stream()
+                    .filter(each -> each.interfaceName().split(":")[0].equals(name))
+                    .toList();
             Map<String, Integer> addresses = new TreeMap<>();
             own.forEach(each -> addresses.put(ConfSource.numeric(each.address()), each.prefixLength()));
-            if (GUEST.matcher(name).matches() && addresses.keySet().stream().allMatch(each -> each.startsWith("fe80"))) {
+            if (GUEST.matcher(name).matches()
+                    && addresses.keySet().stream().allMatch(each -> each.startsWith("fe80"))) {
                 continue;
             }
             // Java's "up" is the kernel's "up and running"
@@ -43,24 +46,38 @@ final class AdapterSource {
                     own.isEmpty() ? 0 : own.getFirst().mtuBytes(),
                     addresses,
                     wireless.contains(name),
-                    KernelFiles.names(NET.resolve(name, "brif")).stream().filter(GUEST.asMatchPredicate()).toList(),
+                    KernelFiles.names(NET.resolve(name, "brif")).stream()
+                            .filter(GUEST.asMatchPredicate())
+                            .toList(),
                     ""));
         }
         return adapters;
     }
 
     private static List<String> listed(String file) {
-        return LISTED.matcher(KernelFiles.text(Path.of("/proc/self/net", file))).results().map(line -> line.group(1)).toList();
+        return LISTED.matcher(KernelFiles.text(Path.of("/proc/self/net", file)))
+                .results()
+                .map(line -> line.group(1))
+                .toList();
     }
 
     static List<Adapter> withShapers(List<Adapter> adapters, Budget budget) throws IOException {
         Map<String, String> shapers = new HashMap<>();
         if (Tool.exists("tc")) {
-            SHAPER.matcher(Tool.output(budget, "tc", "qdisc", "show")).results().forEach(line -> shapers.put(line.group(2), line.group(1)));
+            SHAPER.matcher(Tool.output(budget, "tc", "qdisc", "show"))
+                    .results()
+                    .forEach(line -> shapers.put(line.group(2), line.group(1)));
         }
         return adapters.stream()
                 .map(each -> new Adapter(
-                        each.name(), each.up(), each.carrier(), each.mtu(), each.addresses(), each.wireless(), each.guests(), shapers.getOrDefault(each.name(), "")))
+                        each.name(),
+                        each.up(),
+                        each.carrier(),
+                        each.mtu(),
+                        each.addresses(),
+                        each.wireless(),
+                        each.guests(),
+                        shapers.getOrDefault(each.name(), "")))
                 .toList();
     }
 }

@@ -22,7 +22,6 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.quorate.diagnosis.fact.Answer;
-import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.posix.process.Accounts;
 
 /**
@@ -65,7 +64,8 @@ final class Asking {
         return new Answer(id, name, null, address, failure, 0);
     }
 
-    private static Answer answer(long id, String name, String address, JsonNode answer, long sentMs) throws IOException {
+    private static Answer answer(long id, String name, String address, JsonNode answer, long sentMs)
+            throws IOException {
         long skewMs = FactsAnswer.skewMs(answer, sentMs, System.currentTimeMillis());
         return new Answer(id, name, FactsJson.read(answer.path("facts")), address, "", skewMs);
     }
@@ -94,7 +94,9 @@ final class Asking {
         HttpsURLConnection connection;
         try {
             connection = (HttpsURLConnection)
-                    new URI("https", null, address, PORT, "/api2/json" + FactsAnswer.PATH, null, null).toURL().openConnection(Proxy.NO_PROXY);
+                    new URI("https", null, address, PORT, "/api2/json" + FactsAnswer.PATH, null, null)
+                            .toURL()
+                            .openConnection(Proxy.NO_PROXY);
         } catch (URISyntaxException e) {
             throw new IOException("'" + address + "' is no address", e);
         }
@@ -105,17 +107,28 @@ final class Asking {
         connection.setReadTimeout(budget.leftMs());
         try {
             if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("answered " + connection.getResponseCode() + ", so it is not Quorate's, or an older one");
+                throw new IOException(
+                        "answered " + connection.getResponseCode() + ", so it is not Quorate's, or an older one");
             }
-            return FactsJson.MAPPER.readTree(connection.getInputStream().readNBytes(Tool.MAX_OUTPUT_BYTES)).path("data");
+            return FactsJson.MAPPER
+                    .readTree(connection.getInputStream().readNBytes(Tool.MAX_OUTPUT_BYTES))
+                    .path("data");
         } finally {
             connection.disconnect();
         }
     }
 
     private static JsonNode bySsh(String address, Budget budget) throws IOException {
-        return FactsJson.MAPPER.readTree(
-                Tool.output(budget, "ssh", "-oBatchMode=yes", "-oConnectTimeout=1", "-l", "root", "--", address, "quorate doctor --facts"));
+        return FactsJson.MAPPER.readTree(Tool.output(
+                budget,
+                "ssh",
+                "-oBatchMode=yes",
+                "-oConnectTimeout=1",
+                "-l",
+                "root",
+                "--",
+                address,
+                "quorate doctor --facts"));
     }
 
     /** Begins what takes a new process half a second. */
@@ -127,7 +140,8 @@ final class Asking {
     static void rehearse() throws IOException {
         javax.net.ssl.SSLEngine engine = context().createSSLEngine();
         engine.setUseClientMode(true);
-        engine.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
+        engine.wrap(
+                ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
     }
 
     private static SSLContext context() {

@@ -82,13 +82,16 @@ final class ConfSource {
                 site.conf().toString(),
                 Files.getLastModifiedTime(site.conf()).toMillis(),
                 settings,
-                result instanceof ConfigurationResult.Refused refused ? refused.text().strip() : "",
+                result instanceof ConfigurationResult.Refused refused
+                        ? refused.text().strip()
+                        : "",
                 resolved(settings, machine),
                 fingerprint);
         return Optional.of(new Reading(
                 conf,
                 result instanceof ConfigurationResult.Accepted accepted
-                        ? Integer.toUnsignedLong(accepted.configuration().cluster().localNodeId())
+                        ? Integer.toUnsignedLong(
+                                accepted.configuration().cluster().localNodeId())
                         : 0));
     }
 
@@ -132,6 +135,8 @@ final class ConfSource {
 
     /** A key that somebody has typed may be guessed from its fingerprint. */
     private static boolean hasOwnKey(Site site) throws IOException {
-        return Pattern.compile("(?m)^\\s*key\\s*:").matcher(Files.readString(site.conf(), ISO_8859_1)).find();
+        return Pattern.compile("(?m)^\\s*key\\s*:")
+                .matcher(Files.readString(site.conf(), ISO_8859_1))
+                .find();
     }
 }

@@ -43,7 +43,8 @@ final class CounterSource {
     static List<Ring.Client> deafClients(Cluster cluster) throws InterruptedException {
         SortedMap<String, CmapValue> all = cluster.statistics().entries(CLIENTS);
         List<String> behind = all.entrySet().stream()
-                .filter(entry -> entry.getKey().endsWith(".queued") && entry.getValue().asLong() > 0)
+                .filter(entry ->
+                        entry.getKey().endsWith(".queued") && entry.getValue().asLong() > 0)
                 .map(entry -> entry.getKey().replace("queued", ""))
                 .toList();
         Thread.sleep(behind.isEmpty() ? 0 : WATCHING_MS);
@@ -51,7 +52,8 @@ final class CounterSource {
         for (String prefix : behind) {
             CmapValue name = all.get(prefix + "procname");
             CmapValue queued = cluster.statistics().get(prefix + "queued").orElse(null);
-            boolean hasRead = !cluster.statistics().get(prefix + "sent").equals(Optional.ofNullable(all.get(prefix + "sent")));
+            boolean hasRead =
+                    !cluster.statistics().get(prefix + "sent").equals(Optional.ofNullable(all.get(prefix + "sent")));
             if (name != null && queued != null && !hasRead) {
                 clients.add(new Ring.Client(Long.parseLong(prefix.split("\\.")[3]), name.text(), queued.asLong()));
             }

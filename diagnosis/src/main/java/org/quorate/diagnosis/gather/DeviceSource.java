@@ -37,7 +37,9 @@ final class DeviceSource {
             socket.connect(new InetSocketAddress(host, port), budget.less(100).leftMs());
             return "";
         } catch (IOException e) {
-            return e instanceof java.net.UnknownHostException ? "the name is not known" : String.valueOf(e.getMessage());
+            return e instanceof java.net.UnknownHostException
+                    ? "the name is not known"
+                    : String.valueOf(e.getMessage());
         }
     }
 
@@ -46,8 +48,11 @@ final class DeviceSource {
             return 0;
         }
         String pem = Tool.output(budget, "certutil", "-L", "-a", "-n", "Cluster Cert", "-d", STORE.toString());
-        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8))).stream()
-                .mapToLong(each -> ((X509Certificate) each).getNotAfter().toInstant().toEpochMilli())
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))
+                .stream()
+                .mapToLong(each ->
+                        ((X509Certificate) each).getNotAfter().toInstant().toEpochMilli())
                 .max()
                 .orElse(0);
     }

@@ -19,7 +19,8 @@ import org.quorate.posix.process.Accounts;
 final class DiskSource {
     private static final long QUICK_MS = 500;
     private static final Duration PAUSE = Duration.ofSeconds(10);
-    private static final String PROBE = "dd if=/dev/zero of=\"$0\" bs=512 count=1 conv=fsync; status=$?; rm -f \"$0\"; exit $status";
+    private static final String PROBE =
+            "dd if=/dev/zero of=\"$0\" bs=512 count=1 conv=fsync; status=$?; rm -f \"$0\"; exit $status";
     private static final Pattern TOOK = Pattern.compile("copied, ([0-9.e-]+) s");
 
     private record Tried(long syncMs, Budget holds) {}
@@ -44,7 +45,13 @@ final class DiskSource {
         // root may use the reserve, too
         long free = Accounts.effectiveUser() == 0 ? file.getFreeSpace() : file.getUsableSpace();
         boolean canTry = !mount.readOnly() && free > 0 && Files.isWritable(directory);
-        return new Disk(directory.toString(), mount.point(), free, file.getTotalSpace(), mount.readOnly(), canTry ? syncMs(directory, budget) : -1);
+        return new Disk(
+                directory.toString(),
+                mount.point(),
+                free,
+                file.getTotalSpace(),
+                mount.readOnly(),
+                canTry ? syncMs(directory, budget) : -1);
     }
 
     private long syncMs(Path directory, Budget budget) throws IOException {

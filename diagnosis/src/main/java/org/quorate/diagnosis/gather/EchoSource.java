@@ -82,7 +82,8 @@ final class EchoSource {
 
     private static List<Integer> sizes(Way way) {
         int largest = Math.min(way.mtu(), MAX_PACKET_BYTES);
-        return Stream.concat(Stream.of(largest), SIZES.stream().filter(size -> size < largest)).toList();
+        return Stream.concat(Stream.of(largest), SIZES.stream().filter(size -> size < largest))
+                .toList();
     }
 
     /** One that the kernel does not take counts as lost. */

@@ -23,13 +23,15 @@ final class Engine {
     private Engine() {}
 
     /** Empty if no engine listens. */
-    static <T> Optional<T> ask(Site site, Budget budget, Question<T> question) throws IOException, InterruptedException {
+    static <T> Optional<T> ask(Site site, Budget budget, Question<T> question)
+            throws IOException, InterruptedException {
         ConnectOptions options = ConnectOptions.DEFAULT
                 .withReconnect(ReconnectPolicy.NEVER)
                 .withConnectTimeout(Duration.ofMillis(1))
                 .withCallTimeout(budget.left());
         Site.Practice practice = site.practice();
-        try (Cluster cluster = practice == null ? Cluster.connect(options) : Cluster.connect(practice.sockets(), options)) {
+        try (Cluster cluster =
+                practice == null ? Cluster.connect(options) : Cluster.connect(practice.sockets(), options)) {
             return Optional.of(question.ask(cluster));
         } catch (org.quorate.client.AccessDeniedException denied) {
             throw new IOException("the engine tells it only to root", denied);

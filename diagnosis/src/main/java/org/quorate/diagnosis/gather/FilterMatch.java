@@ -33,7 +33,9 @@ final class FilterMatch {
                 boolean holds = values.stream().anyMatch(value -> holds(what, value, way, outgoing));
                 isPossible &= holds == (test.group(2) == null);
             }
-            isPossible &= !what.startsWith("tcp") && !what.startsWith("icmp") && !what.startsWith(way.to().isV6() ? "ip " : "ip6 ");
+            isPossible &= !what.startsWith("tcp")
+                    && !what.startsWith("icmp")
+                    && !what.startsWith(way.to().isV6() ? "ip " : "ip6 ");
         }
         isPossible &= !text.contains("tcp flags");
     }
@@ -65,7 +67,9 @@ final class FilterMatch {
                     && way.port() <= Long.parseLong(ends[ends.length - 1]);
         }
         if (what.contains("if")) {
-            return value.endsWith("*") ? way.adapter().startsWith(value.replace("*", "")) : way.adapter().equals(value);
+            return value.endsWith("*")
+                    ? way.adapter().startsWith(value.replace("*", ""))
+                    : way.adapter().equals(value);
         }
         // with --numeric-protocol UDP is 17
         return List.of("udp", "17", "new").contains(value);
@@ -79,9 +83,12 @@ final class FilterMatch {
         if (first == null || last == null || first.isV6() != address.isV6()) {
             return false;
         }
-        int hostBits = net.length > 1 && net[1].matches("\\d{1,3}") ? 8 * address.toBytes().length - Integer.parseInt(net[1]) : 0;
+        int hostBits = net.length > 1 && net[1].matches("\\d{1,3}")
+                ? 8 * address.toBytes().length - Integer.parseInt(net[1])
+                : 0;
         java.math.BigInteger own = number(address).shiftRight(hostBits);
-        return own.compareTo(number(first).shiftRight(hostBits)) >= 0 && own.compareTo(number(last).shiftRight(hostBits)) <= 0;
+        return own.compareTo(number(first).shiftRight(hostBits)) >= 0
+                && own.compareTo(number(last).shiftRight(hostBits)) <= 0;
     }
 
     private static java.math.BigInteger number(IpAddress address) {
@@ -91,19 +98,43 @@ final class FilterMatch {
     /** @param rule as iptables-save prints it behind the chain's name */
     static String inNftablesWords(String rule) {
         Map<String, String> names = Map.of(
-                "-s", "ip saddr", "-d", "ip daddr", "-i", "iifname", "-o", "oifname", "-p", "meta l4proto",
-                "--dport", "th dport", "--dports", "th dport", "--sport", "th sport", "--ctstate", "ct state", "--state", "ct state");
+                "-s",
+                "ip saddr",
+                "-d",
+                "ip daddr",
+                "-i",
+                "iifname",
+                "-o",
+                "oifname",
+                "-p",
+                "meta l4proto",
+                "--dport",
+                "th dport",
+                "--dports",
+                "th dport",
+                "--sport",
+                "th sport",
+                "--ctstate",
+                "ct state",
+                "--state",
+                "ct state");
         String plain = rule.replaceAll("--comment (\"[^\"]*\"|\\S+)|-m \\S+", "");
         return Pattern.compile("(! )?(?<![\\w-])(--?[a-z-]+) (\\S+)")
                 .matcher(plain)
-                .replaceAll(option -> Matcher.quoteReplacement(switch (option.group(2)) {
-                    case "-j", "-g" ->
-                        option.group(3).matches("ACCEPT|DROP|REJECT|RETURN") ? option.group(3).toLowerCase(Locale.ROOT) : "jump " + option.group(3);
-                    default ->
-                        names.getOrDefault(option.group(2), option.group(2))
-                                + (option.group(1) == null ? " " : " != ")
-                                + option.group(3).toLowerCase(Locale.ROOT).replace(':', '-').replace('+', '*');
-                }))
+                .replaceAll(option -> Matcher.quoteReplacement(
+                        switch (option.group(2)) {
+                            case "-j", "-g" ->
+                                option.group(3).matches("ACCEPT|DROP|REJECT|RETURN")
+                                        ? option.group(3).toLowerCase(Locale.ROOT)
+                                        : "jump " + option.group(3);
+                            default ->
+                                names.getOrDefault(option.group(2), option.group(2))
+                                        + (option.group(1) == null ? " " : " != ")
+                                        + option.group(3)
+                                                .toLowerCase(Locale.ROOT)
+                                                .replace(':', '-')
+                                                .replace('+', '*');
+                        }))
                 .replaceAll(" +", " ")
                 .strip();
     }

@@ -35,7 +35,8 @@ final class FilterSource {
     static List<FilterRule> read(List<Way> ways, Budget budget) throws IOException {
         FilterSource filter = new FilterSource();
         if (Tool.exists("nft")) {
-            filter.addNftables(Tool.output(budget, "nft", "--handle", "--numeric-protocol", "--stateless", "list", "ruleset"));
+            filter.addNftables(
+                    Tool.output(budget, "nft", "--handle", "--numeric-protocol", "--stateless", "list", "ruleset"));
         }
         // asking would load its modules
         if (!KernelFiles.text(Path.of("/proc/net/ip_tables_names")).isEmpty() && Tool.exists("iptables-legacy-save")) {
@@ -56,9 +57,13 @@ final class FilterSource {
             } else if (begin.matches()) {
                 chain = new Chain(chain.family, chain.table, begin.group(1));
             } else if (hook.matches() && !hook.group(1).equals("forward")) {
-                hooks.add(new Hook(chain, List.of("output", "postrouting", "egress").contains(hook.group(1)), hook.group(2).equals("drop")));
+                hooks.add(new Hook(
+                        chain,
+                        List.of("output", "postrouting", "egress").contains(hook.group(1)),
+                        hook.group(2).equals("drop")));
             } else if (rule.matches()) {
-                chains.computeIfAbsent(chain, _ -> new ArrayList<>()).add(new Line(rule.group(1), Long.parseLong(rule.group(2))));
+                chains.computeIfAbsent(chain, _ -> new ArrayList<>())
+                        .add(new Line(rule.group(1), Long.parseLong(rule.group(2))));
             }
         }
     }
@@ -70,7 +75,8 @@ final class FilterSource {
             if (line.matches(":(INPUT|OUTPUT) .*")) {
                 hooks.add(new Hook(legacy(words[0].substring(1)), line.startsWith(":OUTPUT"), words[1].equals("DROP")));
             } else if (words.length == 3 && words[0].equals("-A")) {
-                chains.computeIfAbsent(legacy(words[1]), _ -> new ArrayList<>()).add(new Line(FilterMatch.inNftablesWords(words[2]), 0));
+                chains.computeIfAbsent(legacy(words[1]), _ -> new ArrayList<>())
+                        .add(new Line(FilterMatch.inNftablesWords(words[2]), 0));
             }
         }
     }
@@ -83,7 +89,10 @@ final class FilterSource {
         List<FilterRule> rules = new ArrayList<>();
         for (Way way : ways) {
             for (Hook hook : hooks) {
-                boolean otherFamily = (way.to().isV6() ? List.of("ip", FilterRule.IPTABLES, "arp") : List.of("ip6", "arp")).contains(hook.chain.family);
+                boolean otherFamily = (way.to().isV6()
+                                ? List.of("ip", FilterRule.IPTABLES, "arp")
+                                : List.of("ip6", "arp"))
+                        .contains(hook.chain.family);
                 if (!otherFamily && !follow(hook.chain, hook, way, rules, 0) && hook.drops) {
                     rules.add(rule(hook.chain, hook, new Line("policy drop", 0), way));
                 }
@@ -107,7 +116,8 @@ final class FilterSource {
             if (match.isCertain() && (match.says("accept") || match.says("return"))) {
                 return match.says("accept");
             }
-            if (jump.matches() && follow(new Chain(chain.family, chain.table, jump.group(1)), hook, way, suspects, depth + 1)) {
+            if (jump.matches()
+                    && follow(new Chain(chain.family, chain.table, jump.group(1)), hook, way, suspects, depth + 1)) {
                 return true;
             }
         }
@@ -115,6 +125,7 @@ final class FilterSource {
     }
 
     private static FilterRule rule(Chain chain, Hook hook, Line line, Way way) {
-        return new FilterRule(chain.family, chain.table, chain.name, hook.outgoing, line.handle, line.text, way.node(), way.link());
+        return new FilterRule(
+                chain.family, chain.table, chain.name, hook.outgoing, line.handle, line.text, way.node(), way.link());
     }
 }

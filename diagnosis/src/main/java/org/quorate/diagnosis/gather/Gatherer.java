@@ -42,7 +42,9 @@ public final class Gatherer {
 
     /** How long ago this process was started. */
     public static long processAgeMs() {
-        return ProgramSource.program("", ProcessHandle.current().pid()).map(Program::ageMs).orElse(0L);
+        return ProgramSource.program("", ProcessHandle.current().pid())
+                .map(Program::ageMs)
+                .orElse(0L);
     }
 
     public Site site() {
@@ -61,9 +63,12 @@ public final class Gatherer {
     private NodeFacts gather(Budget whole) {
         Budget first = whole.less(SECOND_LOOK_MS);
         boolean isMachine = site.practice() == null;
-        var askedRing = sources.ask(NodeFacts.RING, () -> Engine.ask(site, first, cluster -> RingSource.read(cluster, first)));
-        var askedCounters = sources.ask("the engine's counters", () -> Engine.ask(site, whole, CounterSource::counters));
-        var askedClients = sources.ask("the engine's clients", () -> Engine.ask(site, whole, CounterSource::deafClients));
+        var askedRing =
+                sources.ask(NodeFacts.RING, () -> Engine.ask(site, first, cluster -> RingSource.read(cluster, first)));
+        var askedCounters =
+                sources.ask("the engine's counters", () -> Engine.ask(site, whole, CounterSource::counters));
+        var askedClients =
+                sources.ask("the engine's clients", () -> Engine.ask(site, whole, CounterSource::deafClients));
         var askedConf = sources.ask(NodeFacts.CONF, () -> ConfSource.read(site));
         var askedTree = sources.ask(NodeFacts.TREE, () -> TreeSource.read(site, whole));
         var askedUnits = sources.ask("the services", () -> isMachine ? UnitSource.read(whole) : List.<Unit>of());
@@ -76,36 +81,48 @@ public final class Gatherer {
         Settings written = conf == null ? Settings.NONE : conf.settings();
         long listedId = read.map(ConfSource.Reading::localId).orElse(0L);
         List<Program> programs = askedPrograms.or(List.of(), first);
-        boolean isOriginal = programs.stream().anyMatch(each -> each.name().equals(Program.ENGINE) && !each.isQuorate());
+        boolean isOriginal =
+                programs.stream().anyMatch(each -> each.name().equals(Program.ENGINE) && !each.isQuorate());
         Callable<List<Way>> ways = () -> isMachine && conf != null ? Way.all(conf, listedId) : List.of();
         var askedEchoes = sources.ask("loss, latency and MTU", () -> EchoSource.read(ways.call(), first));
         Callable<List<LogLine>> history = () -> LogSource.read(site, written, isOriginal, whole);
         // the journal takes long; else it is read after the ring, so that it has what led to that
         var askedJournal = sources.ask(NodeFacts.HISTORY, isOriginal ? history : List::<LogLine>of);
         var askedDisks = sources.ask(
-                "the disks", () -> diskSource.read(List.of(site.stateDirectory(written), site.filesDirectory()), whole));
+                "the disks",
+                () -> diskSource.read(List.of(site.stateDirectory(written), site.filesDirectory()), whole));
 
         Optional<RingSource.Reading> running = askedRing.or(Optional.empty(), first);
         Ring ring = running.map(RingSource.Reading::ring).orElse(null);
         List<Echo> echoes = askedEchoes.or(List.of(), first);
         List<Adapter> plain = askedAdapters.or(List.of(), first);
         boolean isBad = isMachine && hasBadLink(ring, echoes);
-        var askedRules = sources.ask("the firewall", () -> isBad ? FilterSource.read(ways.call(), whole) : List.<FilterRule>of());
+        var askedRules = sources.ask(
+                "the firewall", () -> isBad ? FilterSource.read(ways.call(), whole) : List.<FilterRule>of());
         var askedShapers = sources.ask("the queues", () -> isBad ? AdapterSource.withShapers(plain, whole) : plain);
         var askedDevice = sources.ask(
-                "the quorum device", () -> written.hasDevice() ? Optional.of(DeviceSource.read(written, hasVote(ring), whole)) : Optional.<QuorumDevice>empty());
+                "the quorum device",
+                () -> written.hasDevice()
+                        ? Optional.of(DeviceSource.read(written, hasVote(ring), whole))
+                        : Optional.<QuorumDevice>empty());
 
         List<LogLine> journal = askedJournal.or(List.of(), whole);
-        List<LogLine> log = isOriginal ? journal : sources.ask(NodeFacts.HISTORY, history).or(List.of(), whole);
+        List<LogLine> log =
+                isOriginal ? journal : sources.ask(NodeFacts.HISTORY, history).or(List.of(), whole);
         return new NodeFacts(
                 running.map(RingSource.Reading::localId).orElse(listedId),
-                site.practice() != null ? site.practice().name() : new ReadOnlyMachine(null, null).hostName().split("\\.")[0],
-                Optional.ofNullable(Gatherer.class.getModule().getDescriptor()).flatMap(module -> module.rawVersion()).orElse("unknown"),
+                site.practice() != null
+                        ? site.practice().name()
+                        : new ReadOnlyMachine(null, null).hostName().split("\\.")[0],
+                Optional.ofNullable(Gatherer.class.getModule().getDescriptor())
+                        .flatMap(module -> module.rawVersion())
+                        .orElse("unknown"),
                 System.currentTimeMillis(),
                 conf,
                 running.map(reading -> reading.with(
-                        askedCounters.or(Optional.empty(), whole).orElse(CounterSource.Counters.NONE),
-                        askedClients.or(Optional.empty(), whole).orElse(List.of()))).orElse(null),
+                                askedCounters.or(Optional.empty(), whole).orElse(CounterSource.Counters.NONE),
+                                askedClients.or(Optional.empty(), whole).orElse(List.of())))
+                        .orElse(null),
                 programs,
                 askedUnits.or(List.of(), whole),
                 askedShapers.or(plain, whole),
@@ -121,8 +138,11 @@ public final class Gatherer {
     }
 
     private static boolean hasBadLink(@Nullable Ring ring, List<Echo> echoes) {
-        return (ring != null && (ring.members().size() < ring.settings().nodes().size() || !ring.links().stream().allMatch(Link::connected)))
-                || echoes.stream().anyMatch(echo -> echo.answered() < echo.sent() || echo.medianUs() + echo.spreadUs() > 2000);
+        return (ring != null
+                        && (ring.members().size() < ring.settings().nodes().size()
+                                || !ring.links().stream().allMatch(Link::connected)))
+                || echoes.stream()
+                        .anyMatch(echo -> echo.answered() < echo.sent() || echo.medianUs() + echo.spreadUs() > 2000);
     }
 
     private static boolean hasVote(@Nullable Ring ring) {

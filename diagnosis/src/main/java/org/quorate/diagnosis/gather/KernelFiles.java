@@ -45,7 +45,8 @@ final class KernelFiles {
     }
 
     static long uptimeMs() {
-        return Math.round(1000 * Double.parseDouble(text(Path.of("/proc/uptime")).split(" ")[0]));
+        return Math.round(
+                1000 * Double.parseDouble(text(Path.of("/proc/uptime")).split(" ")[0]));
     }
 
     /** A mount of this process. */
@@ -57,7 +58,8 @@ final class KernelFiles {
         for (String line : text(Path.of("/proc/self/mounts")).lines().toList()) {
             String[] words = line.split(" ");
             String point = words[1].replace("\\040", " ");
-            if ((path + "/").startsWith(point.equals("/") ? point : point + '/') && point.length() >= found.point.length()) {
+            if ((path + "/").startsWith(point.equals("/") ? point : point + '/')
+                    && point.length() >= found.point.length()) {
                 List<String> options = List.of(words[3].split(","));
                 found = new Mounted(point, words[2], options.contains("ro") || options.contains("emergency_ro"));
             }

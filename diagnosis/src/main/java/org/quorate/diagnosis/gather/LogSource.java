@@ -29,14 +29,22 @@ final class LogSource {
         if (!isOriginal && !Files.notExists(state.resolve("history"))) {
             return LogFormats.history(tail(state.resolve("history.1")) + '\n' + tail(state.resolve("history")));
         }
-        if (settings.text("logging.to_logfile").equals("yes") && !settings.text("logging.timestamp").equals("off")) {
-            return LogFormats.file(tail(Path.of(settings.text("logging.logfile"))), ZonedDateTime.now(ZoneId.systemDefault()));
+        if (settings.text("logging.to_logfile").equals("yes")
+                && !settings.text("logging.timestamp").equals("off")) {
+            return LogFormats.file(
+                    tail(Path.of(settings.text("logging.logfile"))), ZonedDateTime.now(ZoneId.systemDefault()));
         }
         if (site.practice() != null || !Files.isDirectory(Path.of("/run/systemd/system"))) {
             return List.of();
         }
         return LogFormats.journal(Tool.output(
-                budget, "journalctl", "--quiet", "--identifier=corosync", "--output=short-unix", "--since=-7d", "--lines=" + MAX_JOURNAL_LINES));
+                budget,
+                "journalctl",
+                "--quiet",
+                "--identifier=corosync",
+                "--output=short-unix",
+                "--since=-7d",
+                "--lines=" + MAX_JOURNAL_LINES));
     }
 
     private static String tail(Path file) throws IOException {

@@ -40,7 +40,10 @@ public final class MachineSurvey implements Survey {
         try {
             facts = budget.less(-500).await(gathering);
         } catch (IOException e) {
-            facts = NodeFacts.unknown(new ReadOnlyMachine(null, null).hostName(), System.currentTimeMillis(), String.valueOf(e.getMessage()));
+            facts = NodeFacts.unknown(
+                    new ReadOnlyMachine(null, null).hostName(),
+                    System.currentTimeMillis(),
+                    String.valueOf(e.getMessage()));
         }
         List<Settings.Listed> listed = listed(facts, written);
         ask(listed, asked, budget);
@@ -57,9 +60,13 @@ public final class MachineSurvey implements Survey {
     /** Uses what asking another node takes, without a network: so that its classes are loaded, or get into an archive. */
     public static void rehearse(NodeFacts facts) {
         try {
-            NodeFacts _ = FactsJson.read(FactsJson.MAPPER.readTree(FactsJson.write(facts).toString()));
-            ClusterFacts cluster = new ClusterFacts(new Node(1, "", facts), List.of(new Answer(1, "", facts, "", "", 0)), null);
-            ClusterFacts _ = FactsJson.MAPPER.readerFor(ClusterFacts.class).readValue(FactsJson.MAPPER.writeValueAsBytes(cluster));
+            NodeFacts _ = FactsJson.read(
+                    FactsJson.MAPPER.readTree(FactsJson.write(facts).toString()));
+            ClusterFacts cluster =
+                    new ClusterFacts(new Node(1, "", facts), List.of(new Answer(1, "", facts, "", "", 0)), null);
+            ClusterFacts _ = FactsJson.MAPPER
+                    .readerFor(ClusterFacts.class)
+                    .readValue(FactsJson.MAPPER.writeValueAsBytes(cluster));
             Asking.rehearse();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -73,23 +80,40 @@ public final class MachineSurvey implements Survey {
 
     private void ask(List<Settings.Listed> nodes, Map<Long, Future<Answer>> asked, Budget budget) {
         for (Settings.Listed node : asksOthers ? nodes : List.<Settings.Listed>of()) {
-            if (!asked.containsKey(node.id()) && !isThisMachine(node) && !node.addresses().isEmpty()) {
+            if (!asked.containsKey(node.id())
+                    && !isThisMachine(node)
+                    && !node.addresses().isEmpty()) {
                 Asking.prepare();
-                asked.put(node.id(), Budget.begin("asking", () -> Asking.ask(node.id(), node.name(), List.copyOf(node.addresses().values()), budget.less(50))));
+                asked.put(
+                        node.id(),
+                        Budget.begin(
+                                "asking",
+                                () -> Asking.ask(
+                                        node.id(),
+                                        node.name(),
+                                        List.copyOf(node.addresses().values()),
+                                        budget.less(50))));
             }
         }
     }
 
     private static boolean isThisMachine(Settings.Listed node) {
-        return node.name().split("\\.")[0].equals(new ReadOnlyMachine(null, null).hostName().split("\\.")[0]);
+        return node.name()
+                .split("\\.")[0]
+                .equals(new ReadOnlyMachine(null, null).hostName().split("\\.")[0]);
     }
 
     /** Each id once: all that the engine, the file or the tree has. */
     private static List<Settings.Listed> listed(NodeFacts facts, Settings written) {
         Map<Long, Settings.Listed> nodes = new TreeMap<>();
-        Stream.of(facts.settings(), written, facts.tree() == null ? Settings.NONE : facts.tree().settings())
+        Stream.of(
+                        facts.settings(),
+                        written,
+                        facts.tree() == null ? Settings.NONE : facts.tree().settings())
                 .flatMap(settings -> settings.nodes().stream())
-                .filter(node -> node.id() != 0 && nodes.values().stream().noneMatch(known -> known.name().equals(node.name())))
+                .filter(node -> node.id() != 0
+                        && nodes.values().stream()
+                                .noneMatch(known -> known.name().equals(node.name())))
                 .forEach(node -> nodes.putIfAbsent(node.id(), node));
         return List.copyOf(nodes.values());
     }
@@ -103,9 +127,13 @@ public final class MachineSurvey implements Survey {
     }
 
     private static Answer await(Settings.Listed node, @Nullable Future<Answer> asked, Budget budget) {
-        String address = node.addresses().isEmpty() ? node.name() : node.addresses().firstEntry().getValue();
+        String address = node.addresses().isEmpty()
+                ? node.name()
+                : node.addresses().firstEntry().getValue();
         try {
-            return asked != null ? budget.await(asked) : new Answer(node.id(), node.name(), null, address, "not asked", 0);
+            return asked != null
+                    ? budget.await(asked)
+                    : new Answer(node.id(), node.name(), null, address, "not asked", 0);
         } catch (IOException e) {
             return new Answer(node.id(), node.name(), null, address, String.valueOf(e.getMessage()), 0);
         }

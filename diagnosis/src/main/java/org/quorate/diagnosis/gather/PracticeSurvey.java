@@ -34,10 +34,15 @@ public final class PracticeSurvey implements Survey {
     public ClusterFacts take(Duration length) {
         Budget budget = Budget.of(length);
         Map<Long, Future<NodeFacts>> asked = new TreeMap<>();
-        gatherers.forEach((id, gatherer) -> asked.put(id, Budget.begin("gathering", () -> gatherer.gather(budget.less(200).left()))));
+        gatherers.forEach((id, gatherer) -> asked.put(
+                id,
+                Budget.begin("gathering", () -> gatherer.gather(budget.less(200).left()))));
         List<Answer> answers = new ArrayList<>();
         asked.forEach((id, facts) -> answers.add(new Answer(id, "node" + id, await(id, facts, budget), "", "", 0)));
-        Answer own = answers.stream().filter(answer -> answer.id() == ownId).findFirst().orElseThrow();
+        Answer own = answers.stream()
+                .filter(answer -> answer.id() == ownId)
+                .findFirst()
+                .orElseThrow();
         return new ClusterFacts(new Node(ownId, own.name(), Objects.requireNonNull(own.facts())), answers, option);
     }
 

@@ -22,8 +22,12 @@ final class ProgramSource {
     private ProgramSource() {}
 
     static List<Program> read(Site site) {
-        Map<String, Long> pids = site.practice() != null ? site.practice().pids().get() : ofThisMachine(List.of(Program.ENGINE, Program.FILES));
-        return pids.entrySet().stream().flatMap(each -> program(each.getKey(), each.getValue()).stream()).toList();
+        Map<String, Long> pids = site.practice() != null
+                ? site.practice().pids().get()
+                : ofThisMachine(List.of(Program.ENGINE, Program.FILES));
+        return pids.entrySet().stream()
+                .flatMap(each -> program(each.getKey(), each.getValue()).stream())
+                .toList();
     }
 
     static boolean runs(String name) {
@@ -62,7 +66,6 @@ final class ProgramSource {
                 KernelFiles.number(status, "VmSwap"),
                 TICK_MS * (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]))));
     }
-
 
     static Machine machine() {
         Path frequency = Path.of("/sys/devices/system/cpu/cpu0/cpufreq");

@@ -1,24 +1,16 @@
 package org.quorate.diagnosis.gather;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterMap;
-import org.quorate.client.ClusterTimeoutException;
-import org.quorate.client.ClusterUnavailableException;
-import org.quorate.client.ConnectOptions;
 import org.quorate.client.Member;
 import org.quorate.client.PeerLinks;
 import org.quorate.client.Quorum;
-import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.VoteInfo;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
@@ -34,7 +26,17 @@ final class RingSource {
 
     record Reading(Ring ring, long localId) {
         Ring with(CounterSource.Counters counters, List<Ring.Client> clients) {
-            return new Ring(ring.settings(), ring.id(), ring.quorate(), ring.members(), ring.votes(), ring.links(), counters.values(), counters.stalls(), clients, ring.groups());
+            return new Ring(
+                    ring.settings(),
+                    ring.id(),
+                    ring.quorate(),
+                    ring.members(),
+                    ring.votes(),
+                    ring.links(),
+                    counters.values(),
+                    counters.stalls(),
+                    clients,
+                    ring.groups());
         }
     }
 
@@ -69,7 +71,9 @@ final class RingSource {
                 unsigned(quorum.nodes().stream()),
                 votes,
                 listenOnThoseDown(links, settings, sampledNanos, budget),
-                Map.of(), List.of(), List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
                 groups);
         return new Reading(ring, localId);
     }
@@ -95,13 +99,17 @@ final class RingSource {
         VoteInfo local = cluster.votes().local();
         Map<Long, Long> ofMembers = new TreeMap<>();
         for (int member : quorum.nodes()) {
-            ofMembers.put(Integer.toUnsignedLong(member), (long) cluster.votes().of(member).votes());
+            ofMembers.put(Integer.toUnsignedLong(member), (long)
+                    cluster.votes().of(member).votes());
         }
         return new Ring.Votes(
                 local.highestExpected(),
                 local.totalVotes(),
                 local.quorum(),
-                local.flags().stream().sorted().map(flag -> flag.name().toLowerCase(Locale.ROOT)).toList(),
+                local.flags().stream()
+                        .sorted()
+                        .map(flag -> flag.name().toLowerCase(Locale.ROOT))
+                        .toList(),
                 local.deviceVotes(),
                 ofMembers);
     }
@@ -112,7 +120,8 @@ final class RingSource {
             if (node.id() == localId || !settings.text("totem.transport").equals("knet")) {
                 continue;
             }
-            for (PeerLinks.Link link : cluster.administration().links((int) node.id()).links()) {
+            for (PeerLinks.Link link :
+                    cluster.administration().links((int) node.id()).links()) {
                 String prefix = prefix(node.id(), link.number());
                 links.add(new Link(
                         node.id(),
@@ -145,13 +154,16 @@ final class RingSource {
             throws InterruptedException {
         long neededMs = links.stream()
                 .filter(link -> !link.connected())
-                .mapToLong(link -> settings.number("totem.interface." + link.link() + ".knet_ping_interval") + PING_SLACK_MS)
+                .mapToLong(link ->
+                        settings.number("totem.interface." + link.link() + ".knet_ping_interval") + PING_SLACK_MS)
                 .max()
                 .orElse(0);
         long waitMs = neededMs - (System.nanoTime() - sampledNanos) / 1_000_000;
         int leftMs = budget.less(300).leftMs();
         Thread.sleep(Math.clamp(waitMs, 0, leftMs));
-        return links.stream().map(link -> link.connected() ? link : again(link, waitMs <= leftMs)).toList();
+        return links.stream()
+                .map(link -> link.connected() ? link : again(link, waitMs <= leftMs))
+                .toList();
     }
 
     private Link again(Link link, boolean hasWaited) {

@@ -34,11 +34,13 @@ public final class ServedSurvey implements Survey {
         Budget budget = Budget.of(length);
         try (SocketChannel server = SocketChannel.open(java.net.StandardProtocolFamily.UNIX)) {
             InputStream in = Channels.newInputStream(server);
-            if (Budget.of(GREETING).await(Budget.begin("greeting", () -> ask(server, budget) ? in.read() : -1)) == '\n') {
+            if (Budget.of(GREETING).await(Budget.begin("greeting", () -> ask(server, budget) ? in.read() : -1))
+                    == '\n') {
                 Future<byte[]> answer = Budget.begin("answer", in::readAllBytes);
                 // Jackson gets to know the records meanwhile
                 var reader = FactsJson.MAPPER.readerFor(ClusterFacts.class);
-                ClusterFacts found = reader.readValue(budget.less(-2 * MARGIN_MS).await(answer));
+                ClusterFacts found =
+                        reader.readValue(budget.less(-2 * MARGIN_MS).await(answer));
                 // a missing text is read as an empty one, which would mean a practice cluster
                 return new ClusterFacts(found.own(), found.answers(), null);
             }
@@ -50,7 +52,9 @@ public final class ServedSurvey implements Survey {
 
     private boolean ask(SocketChannel server, Budget budget) throws IOException {
         server.connect(UnixDomainSocketAddress.of(socket));
-        ByteBuffer request = ByteBuffer.allocate(SurveyServer.REQUEST_BYTES).put((byte) (asksOthers ? 1 : 0)).putInt(budget.less(MARGIN_MS).leftMs());
+        ByteBuffer request = ByteBuffer.allocate(SurveyServer.REQUEST_BYTES)
+                .put((byte) (asksOthers ? 1 : 0))
+                .putInt(budget.less(MARGIN_MS).leftMs());
         return server.write(request.flip()) == SurveyServer.REQUEST_BYTES;
     }
 

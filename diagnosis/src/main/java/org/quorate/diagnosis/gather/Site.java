@@ -14,7 +14,8 @@ import org.quorate.diagnosis.fact.Settings;
  * @param database of the cluster file system
  * @param practice {@code null} for the machine's own node
  */
-public record Site(Path conf, Path mount, Path database, @Nullable Practice practice) {
+public record Site(
+        Path conf, Path mount, Path database, @Nullable Practice practice) {
     /**
      * A node of {@code quorate up}. What belongs to the machine is not looked at for it.
      *

@@ -48,8 +48,10 @@ public final class SurveyServer {
     /** Serves in threads of its own until the channel is closed. */
     public ServerSocketChannel listen(Path socket, boolean isForAllUsers) throws IOException {
         Files.deleteIfExists(socket);
-        ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
-        Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString(isForAllUsers ? "rw-rw-rw-" : "rw-------"));
+        ServerSocketChannel server =
+                ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
+        Files.setPosixFilePermissions(
+                socket, PosixFilePermissions.fromString(isForAllUsers ? "rw-rw-rw-" : "rw-------"));
         Thread.ofPlatform().daemon().name("surveys").start(() -> accept(server));
         return server;
     }
@@ -74,7 +76,8 @@ public final class SurveyServer {
     private void serve(SocketChannel caller) {
         try (caller) {
             // closing ends a read or write that waits for a caller who has stopped
-            long _ = Budget.of(Duration.ofMillis(2 * MAX_BUDGET_MS)).await(Budget.begin("survey", () -> answer(caller)));
+            long _ =
+                    Budget.of(Duration.ofMillis(2 * MAX_BUDGET_MS)).await(Budget.begin("survey", () -> answer(caller)));
         } catch (IOException callerIsGone) {
             // he looks for himself then
         } finally {
@@ -90,7 +93,8 @@ public final class SurveyServer {
         OutputStream out = Channels.newOutputStream(caller);
         out.write('\n');
         Survey survey = surveys.apply(request.get() == 1);
-        byte[] json = FactsJson.MAPPER.writeValueAsBytes(survey.take(Duration.ofMillis(Math.clamp(request.getInt(), 1000, MAX_BUDGET_MS))));
+        byte[] json = FactsJson.MAPPER.writeValueAsBytes(
+                survey.take(Duration.ofMillis(Math.clamp(request.getInt(), 1000, MAX_BUDGET_MS))));
         out.write(json);
         return json.length;
     }

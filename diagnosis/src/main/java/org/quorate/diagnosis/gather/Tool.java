@@ -25,21 +25,29 @@ final class Tool {
     }
 
     private static Optional<Path> path(String name) {
-        return DIRECTORIES.stream().map(directory -> Path.of(directory, name)).filter(Files::isExecutable).findFirst();
+        return DIRECTORIES.stream()
+                .map(directory -> Path.of(directory, name))
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /** @throws IOException if it fails, with its last words; {@link Budget.Late} if it has to be ended */
     static String output(Budget budget, String name, String... arguments) throws IOException {
         Path program = path(name).orElseThrow(() -> new IOException(name + " is not installed"));
-        ProcessBuilder builder = Subprocess.builder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList());
+        ProcessBuilder builder = Subprocess.builder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments))
+                .toList());
         builder.environment().put("LC_ALL", "C");
         Process process = builder.redirectInput(new File("/dev/null")).start();
         try {
-            Future<byte[]> errors = Budget.begin(name, () -> process.getErrorStream().readNBytes(MAX_OUTPUT_BYTES));
-            byte[] output = budget.await(Budget.begin(name, () -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES)));
+            Future<byte[]> errors =
+                    Budget.begin(name, () -> process.getErrorStream().readNBytes(MAX_OUTPUT_BYTES));
+            byte[] output = budget.await(
+                    Budget.begin(name, () -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES)));
             if (budget.await(process.onExit()).exitValue() != 0) {
-                List<String> lines = new String(budget.await(errors), UTF_8).strip().lines().toList();
-                throw new IOException(lines.isEmpty() ? name + " has ended with " + process.exitValue() : lines.getLast());
+                List<String> lines =
+                        new String(budget.await(errors), UTF_8).strip().lines().toList();
+                throw new IOException(
+                        lines.isEmpty() ? name + " has ended with " + process.exitValue() : lines.getLast());
             }
             return new String(output, UTF_8);
         } finally {

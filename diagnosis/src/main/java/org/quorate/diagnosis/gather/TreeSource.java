@@ -27,14 +27,19 @@ final class TreeSource {
 
     static Optional<Tree> read(Site site, Budget budget) throws IOException {
         KernelFiles.Mounted mount = KernelFiles.mountOf(site.mount());
-        boolean isMounted = mount.point().equals(site.mount().toString()) && mount.type().startsWith("fuse");
+        boolean isMounted =
+                mount.point().equals(site.mount().toString()) && mount.type().startsWith("fuse");
         if (!isMounted) {
             // a practice cluster does without a mount where there is no FUSE
-            return site.practice() == null && Files.exists(site.database()) ? Optional.of(closed(site, Tree.State.NOT_MOUNTED)) : Optional.empty();
+            return site.practice() == null && Files.exists(site.database())
+                    ? Optional.of(closed(site, Tree.State.NOT_MOUNTED))
+                    : Optional.empty();
         }
         try {
-            String told = Tool.output(budget.less(100), "sh", "-c", SCRIPT, site.mount().toString());
-            return Optional.of(told.equals("silent\n") ? closed(site, Tree.State.SILENT) : open(site, told.split(SEPARATOR, -1)));
+            String told = Tool.output(
+                    budget.less(100), "sh", "-c", SCRIPT, site.mount().toString());
+            return Optional.of(
+                    told.equals("silent\n") ? closed(site, Tree.State.SILENT) : open(site, told.split(SEPARATOR, -1)));
         } catch (IOException failed) {
             if (String.valueOf(failed.getMessage()).contains("not connected")) {
                 return Optional.of(closed(site, Tree.State.STALE));
@@ -43,16 +48,22 @@ final class TreeSource {
         }
     }
 
-
     private static Tree open(Site site, String[] parts) throws IOException {
         if (parts.length != 6) {
             throw new IOException("a file of " + site.mount() + " has a zero byte");
         }
         Map<String, Boolean> online = new TreeMap<>();
-        FactsJson.MAPPER.readTree(parts[1]).path("nodelist").forEachEntry((name, node) -> online.put(name, node.path("online").asInt() != 0));
+        FactsJson.MAPPER
+                .readTree(parts[1])
+                .path("nodelist")
+                .forEachEntry(
+                        (name, node) -> online.put(name, node.path("online").asInt() != 0));
         Map<String, Integer> guests = new TreeMap<>();
         parts[3].lines().forEach(name -> guests.put(name, 0));
-        FactsJson.MAPPER.readTree(parts[4]).path("ids").forEach(guest -> guests.merge(guest.path("node").asText(), 1, Integer::sum));
+        FactsJson.MAPPER
+                .readTree(parts[4])
+                .path("ids")
+                .forEach(guest -> guests.merge(guest.path("node").asText(), 1, Integer::sum));
         return tree(
                 site,
                 parts[0].startsWith("lrw") ? Tree.State.WRITABLE : Tree.State.READ_ONLY,
@@ -66,7 +77,13 @@ final class TreeSource {
         return tree(site, state, Settings.NONE, Map.of(), Map.of(), "");
     }
 
-    private static Tree tree(Site site, Tree.State state, Settings settings, Map<String, Boolean> online, Map<String, Integer> guests, String joining) {
+    private static Tree tree(
+            Site site,
+            Tree.State state,
+            Settings settings,
+            Map<String, Boolean> online,
+            Map<String, Integer> guests,
+            String joining) {
         Path directory = site.filesDirectory();
         boolean isReadable = Files.exists(site.database());
         return new Tree(
@@ -84,6 +101,8 @@ final class TreeSource {
 
     private static long journalBytes(Path directory) {
         Path journal = directory.resolve("changes");
-        return KernelFiles.names(journal).stream().mapToLong(name -> journal.resolve(name).toFile().length()).sum();
+        return KernelFiles.names(journal).stream()
+                .mapToLong(name -> journal.resolve(name).toFile().length())
+                .sum();
     }
 }

@@ -15,10 +15,21 @@ import org.quorate.diagnosis.fact.Unit;
 final class UnitSource {
     /** In the order in which they are started. */
     private static final List<String> NAMES = List.of(
-            Unit.FILES, Unit.ENGINE, Unit.DEVICE, Unit.API, "pvedaemon", "pveproxy", "pvestatd", "watchdog-mux", "pve-ha-crm", "pve-ha-lrm", "pacemaker");
+            Unit.FILES,
+            Unit.ENGINE,
+            Unit.DEVICE,
+            Unit.API,
+            "pvedaemon",
+            "pveproxy",
+            "pvestatd",
+            "watchdog-mux",
+            "pve-ha-crm",
+            "pve-ha-lrm",
+            "pacemaker");
 
-    private static final String PROPERTIES = "--property=Id,LoadState,ActiveState,StateChangeTimestampMonotonic,Result,ExecMainStatus,"
-            + "UnitFileState,FreezerState,CPUQuotaPerSecUSec";
+    private static final String PROPERTIES =
+            "--property=Id,LoadState,ActiveState,StateChangeTimestampMonotonic,Result,ExecMainStatus,"
+                    + "UnitFileState,FreezerState,CPUQuotaPerSecUSec";
 
     private UnitSource() {}
 
@@ -26,7 +37,8 @@ final class UnitSource {
         if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
             return List.of();
         }
-        String[] words = Stream.concat(Stream.of("show", PROPERTIES), NAMES.stream()).toArray(String[]::new);
+        String[] words =
+                Stream.concat(Stream.of("show", PROPERTIES), NAMES.stream()).toArray(String[]::new);
         // Java's nanoTime is CLOCK_MONOTONIC, as systemd's
         return parse(Tool.output(budget, "systemctl", words), System.nanoTime() / 1000);
     }
@@ -35,7 +47,10 @@ final class UnitSource {
         List<Unit> units = new ArrayList<>();
         for (String block : shown.split("\n\n")) {
             Map<String, String> values = new HashMap<>();
-            block.lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2).forEach(pair -> values.put(pair[0], pair[1]));
+            block.lines()
+                    .map(line -> line.split("=", 2))
+                    .filter(pair -> pair.length == 2)
+                    .forEach(pair -> values.put(pair[0], pair[1]));
             Settings unit = new Settings(values);
             if (List.of("loaded", "masked").contains(unit.text("LoadState"))) {
                 units.add(new Unit(

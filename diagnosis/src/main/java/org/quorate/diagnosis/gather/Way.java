@@ -15,7 +15,10 @@ record Way(long node, int link, IpAddress from, IpAddress to, long port, String 
     /** Those whose local address this machine has. */
     static List<Way> all(Conf conf, long localId) throws IOException {
         List<InterfaceAddress> own = Interfaces.addresses();
-        Map<Integer, String> local = conf.settings().node(localId).<Map<Integer, String>>map(Settings.Listed::addresses).orElse(Map.of());
+        Map<Integer, String> local = conf.settings()
+                .node(localId)
+                .<Map<Integer, String>>map(Settings.Listed::addresses)
+                .orElse(Map.of());
         List<Way> ways = new ArrayList<>();
         for (Settings.Listed node : conf.settings().nodes()) {
             node.addresses().forEach((link, name) -> {

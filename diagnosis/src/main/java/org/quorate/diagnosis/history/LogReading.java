@@ -14,10 +14,13 @@ import org.quorate.diagnosis.fact.LogLine;
 
 /** Events from the lines of an engine. Quorate's have corosync's words, so one reading serves both. */
 public final class LogReading {
-    private static final Pattern RING = Pattern.compile("A new membership \\((\\S+)\\) was formed\\. Members(?: joined:((?: \\d{1,10})+))?(?: left:((?: \\d{1,10})+))?.*");
+    private static final Pattern RING = Pattern.compile(
+            "A new membership \\((\\S+)\\) was formed\\. Members(?: joined:((?: \\d{1,10})+))?(?: left:((?: \\d{1,10})+))?.*");
     private static final Pattern LINK = Pattern.compile("(?:link|rx): host: (\\d{1,10}) link: (\\d) is (down|up)");
-    private static final Pattern MTU = Pattern.compile("pmtud: PMTUD link change for host: (\\d{1,10}) link: (\\d) from \\d+ to (\\d{1,9})");
-    private static final Pattern REJECTED = Pattern.compile("rx: (?:Unable to decrypt packet|Packet rejected) from (\\S+):\\d+.*");
+    private static final Pattern MTU =
+            Pattern.compile("pmtud: PMTUD link change for host: (\\d{1,10}) link: (\\d) from \\d+ to (\\d{1,9})");
+    private static final Pattern REJECTED =
+            Pattern.compile("rx: (?:Unable to decrypt packet|Packet rejected) from (\\S+):\\d+.*");
     private static final Map<Kind, Pattern> WITH_AMOUNT = new EnumMap<>(Map.of(
             Kind.STALLED, Pattern.compile("Corosync main process was not scheduled .*?for (\\d{1,12})\\..*"),
             Kind.TOKEN_LATE, Pattern.compile("Token has not been received in (\\d{1,12}) ms.*"),
@@ -29,7 +32,8 @@ public final class LogReading {
             Kind.NOT_QUORATE, Pattern.compile("This node is within the non-primary component.*"),
             Kind.RELOADED, Pattern.compile("Config reload requested by node .*")));
     /** Warnings that every start or every link event has, and that say nothing more. */
-    private static final Pattern NOISE = Pattern.compile(".* refused: nobody listens on our port.*|.*has no active links|Could not (set|increase|lock).*|Watchdog.*|resource .*|Retransmit List.*");
+    private static final Pattern NOISE = Pattern.compile(
+            ".* refused: nobody listens on our port.*|.*has no active links|Could not (set|increase|lock).*|Watchdog.*|resource .*|Retransmit List.*");
 
     private final List<Event> events = new ArrayList<>();
     /** What has been said of the ring to come. */
@@ -50,7 +54,8 @@ public final class LogReading {
         } else if (text.startsWith("Failed to receive the leave message")) {
             leftWithoutAWord();
         } else if (!readRing(line.atMs(), text) && !readLink(line.atMs(), text) && !readOther(line.atMs(), text)) {
-            boolean isGrave = List.of("warning", "error", "crit", "alert", "emerg").contains(line.level());
+            boolean isGrave =
+                    List.of("warning", "error", "crit", "alert", "emerg").contains(line.level());
             if ((isGrave && !NOISE.matcher(text).matches()) || text.startsWith("Killed by")) {
                 add(line.atMs(), Kind.PROBLEM, 0, -1, 0, text);
             }
@@ -79,7 +84,9 @@ public final class LogReading {
     }
 
     private static List<Long> ids(@Nullable String words) {
-        return words == null ? List.of() : Stream.of(words.strip().split(" ")).map(Long::valueOf).toList();
+        return words == null
+                ? List.of()
+                : Stream.of(words.strip().split(" ")).map(Long::valueOf).toList();
     }
 
     private boolean readLink(long atMs, String text) {
@@ -87,9 +94,21 @@ public final class LogReading {
         Matcher mtu = MTU.matcher(text);
         Matcher rejected = REJECTED.matcher(text);
         if (link.matches()) {
-            add(atMs, link.group(3).equals("up") ? Kind.LINK_UP : Kind.LINK_DOWN, Long.parseLong(link.group(1)), Integer.parseInt(link.group(2)), 0, text);
+            add(
+                    atMs,
+                    link.group(3).equals("up") ? Kind.LINK_UP : Kind.LINK_DOWN,
+                    Long.parseLong(link.group(1)),
+                    Integer.parseInt(link.group(2)),
+                    0,
+                    text);
         } else if (mtu.matches()) {
-            add(atMs, Kind.MTU, Long.parseLong(mtu.group(1)), Integer.parseInt(mtu.group(2)), Long.parseLong(mtu.group(3)), text);
+            add(
+                    atMs,
+                    Kind.MTU,
+                    Long.parseLong(mtu.group(1)),
+                    Integer.parseInt(mtu.group(2)),
+                    Long.parseLong(mtu.group(3)),
+                    text);
         } else if (rejected.matches()) {
             add(atMs, Kind.REJECTED, 0, -1, 0, rejected.group(1));
         } else {

@@ -43,7 +43,9 @@ public final class Story {
         this.cluster = cluster;
         for (Answer answer : cluster.answers()) {
             if (answer.facts() != null) {
-                answer.facts().events().forEach(event -> seen.add(new Seen(event.atMs() - answer.skewMs(), answer.id(), event)));
+                answer.facts()
+                        .events()
+                        .forEach(event -> seen.add(new Seen(event.atMs() - answer.skewMs(), answer.id(), event)));
             }
         }
         seen.sort(Comparator.comparingLong(Seen::atMs));
@@ -58,7 +60,9 @@ public final class Story {
     public static Map<Long, String> missing(ClusterFacts cluster) {
         Map<Long, String> missing = new TreeMap<>();
         for (Answer answer : cluster.answers()) {
-            String why = answer.facts() == null ? answer.failure() : answer.facts().unknown().get(NodeFacts.HISTORY);
+            String why = answer.facts() == null
+                    ? answer.failure()
+                    : answer.facts().unknown().get(NodeFacts.HISTORY);
             if (why != null) {
                 missing.put(answer.id(), why);
             }
@@ -77,7 +81,9 @@ public final class Story {
             }
             if (isWorthTelling(each, startedMs, linksDown)) {
                 List<Seen> group = open.get(key(each));
-                if (group == null || each.atMs - group.getFirst().atMs > (each.event.kind() == Kind.REJECTED ? 3_600_000 : TOGETHER_MS)) {
+                if (group == null
+                        || each.atMs - group.getFirst().atMs
+                                > (each.event.kind() == Kind.REJECTED ? 3_600_000 : TOGETHER_MS)) {
                     group = new ArrayList<>();
                     open.put(key(each), group);
                     groups.add(group);
@@ -91,7 +97,8 @@ public final class Story {
     private boolean isWorthTelling(Seen each, Map<Long, Long> startedMs, Set<List<Long>> linksDown) {
         Event event = each.event;
         List<Long> link = List.of(each.node, event.node(), (long) event.link());
-        boolean isSettling = Stream.of(each.node, event.node()).anyMatch(id -> each.atMs - startedMs.getOrDefault(id, 0L) < SETTLING_MS);
+        boolean isSettling = Stream.of(each.node, event.node())
+                .anyMatch(id -> each.atMs - startedMs.getOrDefault(id, 0L) < SETTLING_MS);
         return switch (event.kind()) {
             case TOKEN_TIMES -> false;
             case RING -> !event.cause().equals("start");
@@ -104,13 +111,14 @@ public final class Story {
 
     private static String key(Seen each) {
         Event event = each.event;
-        return event.kind() + " " + switch (event.kind()) {
-            case RING, PROBLEM, REJECTED -> event.text();
-            case LINK_DOWN, LINK_UP -> "" + event.link();
-            case MTU -> event.link() + " " + event.amount();
-            case STALLED -> "" + each.node;
-            default -> "";
-        };
+        return event.kind() + " "
+                + switch (event.kind()) {
+                    case RING, PROBLEM, REJECTED -> event.text();
+                    case LINK_DOWN, LINK_UP -> "" + event.link();
+                    case MTU -> event.link() + " " + event.amount();
+                    case STALLED -> "" + each.node;
+                    default -> "";
+                };
     }
 
     private Entry entry(List<Seen> group) {
@@ -131,11 +139,14 @@ public final class Story {
             case NOT_QUORATE -> who + " lost quorum, and could not write.";
             case LINK_DOWN -> "Link " + event.link() + " went down " + ends(group) + '.';
             case LINK_UP -> "Link " + event.link() + " came back " + ends(group) + '.';
-            case MTU -> "Link " + event.link() + " changed to packets of " + event.amount() + " bytes " + ends(group) + '.';
+            case MTU ->
+                "Link " + event.link() + " changed to packets of " + event.amount() + " bytes " + ends(group) + '.';
             case RELOADED -> who + " read corosync.conf again.";
-            case STALLED -> who + " stood still for " + Words.duration(event.amount()) + " until now: its engine got no processor.";
+            case STALLED ->
+                who + " stood still for " + Words.duration(event.amount()) + " until now: its engine got no processor.";
             case TOKEN_LATE -> who + " had waited " + Words.duration(event.amount()) + " for the token.";
-            case REJECTED -> who + " began to reject packets from " + event.text() + ": their key, cipher or node list is another.";
+            case REJECTED ->
+                who + " began to reject packets from " + event.text() + ": their key, cipher or node list is another.";
             case PROBLEM, TOKEN_TIMES -> who + " logged: " + event.text();
         };
         return new Entry(group.getFirst().atMs, severity, nodes, Words.printable(text));
@@ -144,15 +155,24 @@ public final class Story {
     /** The most telling of those that its members have. */
     private static String cause(List<Seen> group) {
         return Stream.of("gone", "silent", "token-timeout", "failure", "leave", "join")
-                .filter(cause -> group.stream().anyMatch(each -> each.event.cause().equals(cause)))
+                .filter(cause ->
+                        group.stream().anyMatch(each -> each.event.cause().equals(cause)))
                 .findFirst()
                 .orElse("other");
     }
 
     private String ring(List<Seen> group, List<Long> nodes) {
         // those who come see the others come, so the smaller side is the news
-        List<Long> joined = group.stream().map(each -> each.event.joined()).min(Comparator.comparingInt(List<Long>::size).thenComparingLong(ids -> ids.isEmpty() ? 0 : -ids.getFirst())).orElseThrow();
-        List<Long> left = group.stream().flatMap(each -> each.event.left().stream()).filter(id -> !nodes.contains(id)).distinct().toList();
+        List<Long> joined = group.stream()
+                .map(each -> each.event.joined())
+                .min(Comparator.comparingInt(List<Long>::size)
+                        .thenComparingLong(ids -> ids.isEmpty() ? 0 : -ids.getFirst()))
+                .orElseThrow();
+        List<Long> left = group.stream()
+                .flatMap(each -> each.event.left().stream())
+                .filter(id -> !nodes.contains(id))
+                .distinct()
+                .toList();
         String members = names(nodes.stream());
         String others = names(nodes.stream().filter(id -> !joined.contains(id)));
         String why = switch (cause(group)) {
@@ -164,24 +184,35 @@ public final class Story {
             default -> "";
         };
         if (!left.isEmpty()) {
-            return members + " went on without " + names(left.stream()) + why + " (ring " + group.getFirst().event.text() + ").";
+            return members + " went on without " + names(left.stream()) + why + " (ring "
+                    + group.getFirst().event.text() + ").";
         }
-        return (joined.isEmpty() ? members + " formed their ring anew" + why : names(joined.stream()) + " joined " + (others.isEmpty() ? "the others" : others))
+        return (joined.isEmpty()
+                        ? members + " formed their ring anew" + why
+                        : names(joined.stream()) + " joined " + (others.isEmpty() ? "the others" : others))
                 + " (ring " + group.getFirst().event.text() + ").";
     }
 
     /** Such as "between a and b", or "between a and b, c" if one node is at the end of all. */
     private String ends(List<Seen> group) {
-        Set<Set<Long>> pairs = group.stream().map(each -> Set.copyOf(List.of(each.node, each.event.node()))).collect(Collectors.toSet());
+        Set<Set<Long>> pairs = group.stream()
+                .map(each -> Set.copyOf(List.of(each.node, each.event.node())))
+                .collect(Collectors.toSet());
         List<Long> all = pairs.stream().flatMap(Set::stream).distinct().sorted().toList();
         return all.stream()
                 .filter(id -> pairs.stream().allMatch(pair -> pair.contains(id)))
                 .findFirst()
-                .map(id -> (all.size() == 2 ? "between " + names(all.stream()) : "from " + names(Stream.of(id)) + " to " + names(all.stream().filter(other -> !other.equals(id)))))
+                .map(id -> (all.size() == 2
+                        ? "between " + names(all.stream())
+                        : "from " + names(Stream.of(id)) + " to "
+                                + names(all.stream().filter(other -> !other.equals(id)))))
                 .orElse("among " + names(all.stream()));
     }
 
     private String names(Stream<Long> ids) {
-        return Words.all(ids.distinct().sorted().map(id -> cluster.answer(id).map(Answer::name).orElse("node " + id)).toList());
+        return Words.all(ids.distinct()
+                .sorted()
+                .map(id -> cluster.answer(id).map(Answer::name).orElse("node " + id))
+                .toList());
     }
 }

@@ -7,21 +7,24 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class AbsentTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void nothingAnswers() {
-Finding finding = ward.out(3).silent(3).echoes(3, 0, "answered", 0).echoes(3, 1, "answered", 0).first(new Absent(), Severity.FAILURE);
-assertThat(finding.headline()).contains("pvhp3 (node 3) is off or cut off");
-assertThat(finding.command()).isEmpty();
-}
+    @Test
+    void nothingAnswers() {
+        Finding finding = ward.out(3)
+                .silent(3)
+                .echoes(3, 0, "answered", 0)
+                .echoes(3, 1, "answered", 0)
+                .first(new Absent(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("pvhp3 (node 3) is off or cut off");
+        assertThat(finding.command()).isEmpty();
+    }
 
-@Test
-void itsMachineDoes() {
-Finding finding = ward.out(3).silent(3).first(new Absent(), Severity.FAILURE);
-assertThat(finding.headline()).contains("is not in the ring");
-assertThat(finding.command()).isEqualTo("ssh root@10.77.0.3 'quorate doctor --local || systemctl status corosync'");
-}
-
-
+    @Test
+    void itsMachineDoes() {
+        Finding finding = ward.out(3).silent(3).first(new Absent(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("is not in the ring");
+        assertThat(finding.command())
+                .isEqualTo("ssh root@10.77.0.3 'quorate doctor --local || systemctl status corosync'");
+    }
 }

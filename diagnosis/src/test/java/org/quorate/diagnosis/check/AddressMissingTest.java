@@ -8,14 +8,13 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class AddressMissingTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void theInterfaceIsThatOfTheOthers() {
-Finding finding = ward.down(1, 1).set(1, "/adapters/1/addresses", Map.of()).first(new AddressMissing(), Severity.WARNING);
-assertThat(finding.headline()).contains("does not have its address on link 1");
-assertThat(finding.command()).isEqualTo("ip address add local 10.77.1.1/24 dev eth1");
-}
-
-
+    @Test
+    void theInterfaceIsThatOfTheOthers() {
+        Finding finding =
+                ward.down(1, 1).set(1, "/adapters/1/addresses", Map.of()).first(new AddressMissing(), Severity.WARNING);
+        assertThat(finding.headline()).contains("does not have its address on link 1");
+        assertThat(finding.command()).isEqualTo("ip address add local 10.77.1.1/24 dev eth1");
+    }
 }

@@ -26,8 +26,15 @@ class AllChecksTest {
 
     @Test
     void eachHasACodeOfItsOwnAndATest() {
-        assertThat(Doctor.checks()).hasSizeGreaterThan(50).extracting(Check::code).doesNotHaveDuplicates().allMatch(code -> code.matches("QR-[A-Z]+-\\d{3}"));
-        assertThat(Doctor.checks()).allSatisfy(check -> assertThat(Path.of("src/test/java", check.getClass().getName().replace('.', '/') + "Test.java")).exists());
+        assertThat(Doctor.checks())
+                .hasSizeGreaterThan(50)
+                .extracting(Check::code)
+                .doesNotHaveDuplicates()
+                .allMatch(code -> code.matches("QR-[A-Z]+-\\d{3}"));
+        assertThat(Doctor.checks())
+                .allSatisfy(check -> assertThat(Path.of(
+                                "src/test/java", check.getClass().getName().replace('.', '/') + "Test.java"))
+                        .exists());
     }
 
     @Test
@@ -44,7 +51,13 @@ class AllChecksTest {
     void noCheckFailsOnFactsThatLackAMember() {
         FactsJson.write(new Ward(3).facts().own().facts()).fieldNames().forEachRemaining(member -> {
             for (long node = 1; node <= 3; node++) {
-                assertThat(new Ward(3).out(3).set(node, '/' + member, null).report().unknown()).as(member).noneMatch(line -> line.contains("has failed"));
+                assertThat(new Ward(3)
+                                .out(3)
+                                .set(node, '/' + member, null)
+                                .report()
+                                .unknown())
+                        .as(member)
+                        .noneMatch(line -> line.contains("has failed"));
             }
         });
     }
@@ -53,11 +66,14 @@ class AllChecksTest {
     void theManualExplainsAll() throws IOException {
         String manual = Doctor.checks().stream()
                 .sorted(Comparator.comparing(Check::code))
-                .map(check -> "\n## " + check.code() + "\n\n**" + check.title() + ".**\n" + check.explanation().replaceAll("'((?:quorate|pvecm) [^']+)'", "`$1`") + '\n')
+                .map(check -> "\n## " + check.code() + "\n\n**" + check.title() + ".**\n"
+                        + check.explanation().replaceAll("'((?:quorate|pvecm) [^']+)'", "`$1`") + '\n')
                 .collect(Collectors.joining("", HEAD, ""));
         if ("write".equals(System.getProperty("quorate.manual"))) {
             Files.writeString(MANUAL, manual);
         }
-        assertThat(Files.readString(MANUAL)).as("run with -Dquorate.manual=write").isEqualTo(manual);
+        assertThat(Files.readString(MANUAL))
+                .as("run with -Dquorate.manual=write")
+                .isEqualTo(manual);
     }
 }

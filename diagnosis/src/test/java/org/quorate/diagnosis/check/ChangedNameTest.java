@@ -7,13 +7,13 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class ChangedNameTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void theRingStillHasTheOldAddress() {
-Finding finding = ward.confAll("nodelist.node.1.ring1_addr", "b").all("/conf/resolved/b", "10.9.9.9").first(new ChangedName(), Severity.WARNING);
-assertThat(finding.headline()).contains("b means 10.9.9.9 now, and the ring uses 10.77.1.2");
-}
-
-
+    @Test
+    void theRingStillHasTheOldAddress() {
+        Finding finding = ward.confAll("nodelist.node.1.ring1_addr", "b")
+                .all("/conf/resolved/b", "10.9.9.9")
+                .first(new ChangedName(), Severity.WARNING);
+        assertThat(finding.headline()).contains("b means 10.9.9.9 now, and the ring uses 10.77.1.2");
+    }
 }

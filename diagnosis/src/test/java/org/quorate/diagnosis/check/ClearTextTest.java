@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class ClearTextTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void noHash() {
-Finding finding = ward.confAll("totem.crypto_hash", "none").first(new ClearText(), Severity.WARNING);
-assertThat(finding.headline()).contains("neither encrypted");
-assertThat(finding.command()).isEqualTo("corosync-keygen");
-}
-
-
+    @Test
+    void noHash() {
+        Finding finding = ward.confAll("totem.crypto_hash", "none").first(new ClearText(), Severity.WARNING);
+        assertThat(finding.headline()).contains("neither encrypted");
+        assertThat(finding.command()).isEqualTo("corosync-keygen");
+    }
 }

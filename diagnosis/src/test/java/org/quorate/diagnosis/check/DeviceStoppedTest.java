@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class DeviceStoppedTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void configuredAndNotRegistered() {
-Finding finding = ward.confAll("quorum.device.model", "net").first(new DeviceStopped(), Severity.WARNING);
-assertThat(finding.headline()).contains("quorum device of pvhp1 (node 1) does not run");
-assertThat(finding.command()).isEqualTo("systemctl restart corosync-qdevice");
-}
-
-
+    @Test
+    void configuredAndNotRegistered() {
+        Finding finding = ward.confAll("quorum.device.model", "net").first(new DeviceStopped(), Severity.WARNING);
+        assertThat(finding.headline()).contains("quorum device of pvhp1 (node 1) does not run");
+        assertThat(finding.command()).isEqualTo("systemctl restart corosync-qdevice");
+    }
 }

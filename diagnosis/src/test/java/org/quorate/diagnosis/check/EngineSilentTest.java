@@ -8,15 +8,17 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class EngineSilentTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void oneThatTheOthersHaveGivenUp() {
-Finding finding = ward.out(1).late(1).first(new EngineSilent(), Severity.FAILURE);
-assertThat(finding.headline()).contains("does not answer");
-assertThat(finding.command()).isEqualTo("systemctl restart corosync");
-}
+    @Test
+    void oneThatTheOthersHaveGivenUp() {
+        Finding finding = ward.out(1).late(1).first(new EngineSilent(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("does not answer");
+        assertThat(finding.command()).isEqualTo("systemctl restart corosync");
+    }
 
-@Test
-void oneThatTheOthersHaveInTheirRingIsOnlyUnknown() { assertThat(ward.late(1).report().status()).isEqualTo(Report.Status.UNKNOWN); }
+    @Test
+    void oneThatTheOthersHaveInTheirRingIsOnlyUnknown() {
+        assertThat(ward.late(1).report().status()).isEqualTo(Report.Status.UNKNOWN);
+    }
 }

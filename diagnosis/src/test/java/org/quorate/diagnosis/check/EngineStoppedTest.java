@@ -7,14 +7,17 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class EngineStoppedTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void theFileSystemIsStartedFirst() {
-Finding finding = ward.noEngine(1).set(1, "/units/0/state", "failed").set(1, "/units/1/masked", true).first(new EngineStopped(), Severity.FAILURE);
-assertThat(finding.headline()).contains("engine of pvhp1 (node 1) does not run");
-assertThat(finding.command()).isEqualTo("systemctl unmask corosync && systemctl reset-failed pve-cluster && systemctl start pve-cluster && systemctl start corosync");
-}
-
-
+    @Test
+    void theFileSystemIsStartedFirst() {
+        Finding finding = ward.noEngine(1)
+                .set(1, "/units/0/state", "failed")
+                .set(1, "/units/1/masked", true)
+                .first(new EngineStopped(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("engine of pvhp1 (node 1) does not run");
+        assertThat(finding.command())
+                .isEqualTo(
+                        "systemctl unmask corosync && systemctl reset-failed pve-cluster && systemctl start pve-cluster && systemctl start corosync");
+    }
 }

@@ -7,17 +7,15 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class EvenVotesTest {
-@Test
-void fourAreAWarning() {
-Finding finding = new Ward(4).first(new EvenVotes(), Severity.WARNING);
-assertThat(finding.headline()).contains("a cut in the middle");
-}
+    @Test
+    void fourAreAWarning() {
+        Finding finding = new Ward(4).first(new EvenVotes(), Severity.WARNING);
+        assertThat(finding.headline()).contains("a cut in the middle");
+    }
 
-@Test
-void eightAreANote() {
-Finding finding = new Ward(8).first(new EvenVotes(), Severity.NOTE);
-assertThat(finding.headline()).contains("a cut in the middle");
-}
-
-
+    @Test
+    void eightAreANote() {
+        Finding finding = new Ward(8).first(new EvenVotes(), Severity.NOTE);
+        assertThat(finding.headline()).contains("a cut in the middle");
+    }
 }

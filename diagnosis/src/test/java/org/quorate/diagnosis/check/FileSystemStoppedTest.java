@@ -7,14 +7,14 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class FileSystemStoppedTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aMountWithoutItsProcess() {
-Finding finding = ward.set(1, "/tree/state", "STALE").set(1, "/units/0/state", "inactive").first(new FileSystemStopped(), Severity.FAILURE);
-assertThat(finding.headline()).contains("file system of pvhp1 (node 1) does not run");
-assertThat(finding.command()).isEqualTo("systemctl start pve-cluster");
-}
-
-
+    @Test
+    void aMountWithoutItsProcess() {
+        Finding finding = ward.set(1, "/tree/state", "STALE")
+                .set(1, "/units/0/state", "inactive")
+                .first(new FileSystemStopped(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("file system of pvhp1 (node 1) does not run");
+        assertThat(finding.command()).isEqualTo("systemctl start pve-cluster");
+    }
 }

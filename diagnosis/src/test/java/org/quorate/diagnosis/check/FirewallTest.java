@@ -9,15 +9,23 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class FirewallTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aPolicy() {
-Finding finding = ward.down(1, 1).set(1, "/rules", List.of(new FilterRule("inet", "filter", "input", false, 0, "policy drop", 2, 1))).first(new Firewall(), Severity.WARNING);
-assertThat(finding.headline()).contains("stops incoming packets of link 1");
-assertThat(finding.command()).isEqualTo("nft insert rule inet filter input ip saddr \"{10.77.1.2}\" udp dport \"{5406}\" accept");
-}
+    @Test
+    void aPolicy() {
+        Finding finding = ward.down(1, 1)
+                .set(1, "/rules", List.of(new FilterRule("inet", "filter", "input", false, 0, "policy drop", 2, 1)))
+                .first(new Firewall(), Severity.WARNING);
+        assertThat(finding.headline()).contains("stops incoming packets of link 1");
+        assertThat(finding.command())
+                .isEqualTo("nft insert rule inet filter input ip saddr \"{10.77.1.2}\" udp dport \"{5406}\" accept");
+    }
 
-@Test
-void aRuleAloneIsNoFinding() { assertThat(ward.set(1, "/rules", List.of(new FilterRule("inet", "filter", "input", false, 7, "drop", 2, 1))).report().findings()).isEmpty(); }
+    @Test
+    void aRuleAloneIsNoFinding() {
+        assertThat(ward.set(1, "/rules", List.of(new FilterRule("inet", "filter", "input", false, 7, "drop", 2, 1)))
+                        .report()
+                        .findings())
+                .isEmpty();
+    }
 }

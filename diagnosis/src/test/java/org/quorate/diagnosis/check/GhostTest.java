@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class GhostTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void itsGuestsAreNotRemoved() {
-Finding finding = ward.set(1, "/tree/guests/old", 2).first(new Ghost(), Severity.WARNING);
-assertThat(finding.headline()).contains("old is no member");
-assertThat(finding.command()).isEqualTo("find /etc/pve/nodes/old -name '*.conf'");
-}
-
-
+    @Test
+    void itsGuestsAreNotRemoved() {
+        Finding finding = ward.set(1, "/tree/guests/old", 2).first(new Ghost(), Severity.WARNING);
+        assertThat(finding.headline()).contains("old is no member");
+        assertThat(finding.command()).isEqualTo("find /etc/pve/nodes/old -name '*.conf'");
+    }
 }

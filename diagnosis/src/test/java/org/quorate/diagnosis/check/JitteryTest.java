@@ -7,13 +7,11 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class JitteryTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aWideSpread() {
-Finding finding = ward.echoes(3, 0, "spread_us", 20_000).first(new Jittery(), Severity.WARNING);
-assertThat(finding.headline()).contains("delay that jumps");
-}
-
-
+    @Test
+    void aWideSpread() {
+        Finding finding = ward.echoes(3, 0, "spread_us", 20_000).first(new Jittery(), Severity.WARNING);
+        assertThat(finding.headline()).contains("delay that jumps");
+    }
 }

@@ -7,21 +7,22 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class JustStartedTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aNodeThatHasJustStartedIsNoFinding() {
-Finding finding = ward.out(3).set(3, "/programs/0/age_ms", 3000).first(new JustStarted(), Severity.NOTE);
-assertThat(finding.headline()).contains("pvhp3 (node 3) is starting");
-assertThat(finding.command()).isEqualTo("quorate doctor");
-}
+    @Test
+    void aNodeThatHasJustStartedIsNoFinding() {
+        Finding finding = ward.out(3).set(3, "/programs/0/age_ms", 3000).first(new JustStarted(), Severity.NOTE);
+        assertThat(finding.headline()).contains("pvhp3 (node 3) is starting");
+        assertThat(finding.command()).isEqualTo("quorate doctor");
+    }
 
-@Test
-void norIsOneThatHasJustLeftInOrder() {
-Finding finding = ward.out(3).silent(3).log(1, 2000, "A new membership (1.9) was formed. Members left: 3").first(new JustStarted(), Severity.NOTE);
-assertThat(finding.headline()).contains("pvhp3 (node 3) is starting or stopping");
-assertThat(finding.command()).isEqualTo("quorate doctor");
-}
-
-
+    @Test
+    void norIsOneThatHasJustLeftInOrder() {
+        Finding finding = ward.out(3)
+                .silent(3)
+                .log(1, 2000, "A new membership (1.9) was formed. Members left: 3")
+                .first(new JustStarted(), Severity.NOTE);
+        assertThat(finding.headline()).contains("pvhp3 (node 3) is starting or stopping");
+        assertThat(finding.command()).isEqualTo("quorate doctor");
+    }
 }

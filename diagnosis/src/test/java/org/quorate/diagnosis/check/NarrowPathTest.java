@@ -7,21 +7,23 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class NarrowPathTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void theOddMtuIsSetBack() {
-Finding finding = ward.echoes(1, 1, "passing_mtu", 1300).set(1, "/adapters/1/mtu", 9000).first(new NarrowPath(), Severity.WARNING);
-assertThat(finding.headline()).contains("smaller packets than it claims");
-assertThat(finding.command()).isEqualTo("ip link set dev eth1 mtu 1500");
-}
+    @Test
+    void theOddMtuIsSetBack() {
+        Finding finding = ward.echoes(1, 1, "passing_mtu", 1300)
+                .set(1, "/adapters/1/mtu", 9000)
+                .first(new NarrowPath(), Severity.WARNING);
+        assertThat(finding.headline()).contains("smaller packets than it claims");
+        assertThat(finding.command()).isEqualTo("ip link set dev eth1 mtu 1500");
+    }
 
-@Test
-void aSwitchBetweenThem() {
-Finding finding = ward.echoes(1, 1, "passing_mtu", 1400).first(new NarrowPath(), Severity.WARNING);
-assertThat(finding.headline()).contains("smaller packets");
-assertThat(finding.command()).isEqualTo("ip link set dev eth1 mtu 1400 && ssh root@10.77.0.2 'ip link set dev eth1 mtu 1400' && ssh root@10.77.0.3 'ip link set dev eth1 mtu 1400'");
-}
-
-
+    @Test
+    void aSwitchBetweenThem() {
+        Finding finding = ward.echoes(1, 1, "passing_mtu", 1400).first(new NarrowPath(), Severity.WARNING);
+        assertThat(finding.headline()).contains("smaller packets");
+        assertThat(finding.command())
+                .isEqualTo(
+                        "ip link set dev eth1 mtu 1400 && ssh root@10.77.0.2 'ip link set dev eth1 mtu 1400' && ssh root@10.77.0.3 'ip link set dev eth1 mtu 1400'");
+    }
 }

@@ -7,11 +7,9 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class NearWatchdogTest {
-@Test
-void thirtyNodesAtTheDefault() {
-Finding finding = new Ward(31).first(new NearWatchdog(), Severity.WARNING);
-assertThat(finding.headline()).contains("a new ring takes 48 s");
-}
-
-
+    @Test
+    void thirtyNodesAtTheDefault() {
+        Finding finding = new Ward(31).first(new NearWatchdog(), Severity.WARNING);
+        assertThat(finding.headline()).contains("a new ring takes 48 s");
+    }
 }

@@ -7,12 +7,14 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class NoClusterTest {
-@Test
-void aMachineOnItsOwn() {
-Finding finding = new Ward(1).noEngine(1).set(1, "/conf", null).set(1, "/tree", null).first(new NoCluster(), Severity.NOTE);
-assertThat(finding.headline()).contains("in no cluster");
-assertThat(finding.command()).isEqualTo("quorate up");
-}
-
-
+    @Test
+    void aMachineOnItsOwn() {
+        Finding finding = new Ward(1)
+                .noEngine(1)
+                .set(1, "/conf", null)
+                .set(1, "/tree", null)
+                .first(new NoCluster(), Severity.NOTE);
+        assertThat(finding.headline()).contains("in no cluster");
+        assertThat(finding.command()).isEqualTo("quorate up");
+    }
 }

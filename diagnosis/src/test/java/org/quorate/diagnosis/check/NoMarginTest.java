@@ -7,12 +7,10 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class NoMarginTest {
-@Test
-void twoNodes() {
-Finding finding = new Ward(2).first(new NoMargin(), Severity.WARNING);
-assertThat(finding.headline()).contains("one more node lost means no quorum");
-assertThat(finding.command()).isEqualTo("pvecm help qdevice setup");
-}
-
-
+    @Test
+    void twoNodes() {
+        Finding finding = new Ward(2).first(new NoMargin(), Severity.WARNING);
+        assertThat(finding.headline()).contains("one more node lost means no quorum");
+        assertThat(finding.command()).isEqualTo("pvecm help qdevice setup");
+    }
 }

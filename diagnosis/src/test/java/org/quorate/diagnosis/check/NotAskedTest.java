@@ -7,12 +7,15 @@ import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.finding.Finding;
 
 class NotAskedTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void itCountsOnlyIfAllHaveToAnswer() {
- ward.silent(2);
- assertThat(ward.report().findings()).isEmpty();
- assertThat(ward.report().unknown()).containsExactly("how pvhp2 (node 2) sees itself: no route");
- assertThat(Doctor.examine(ward.facts(), true).findings()).extracting(Finding::code).containsExactly("QR-NODE-010"); }
+    @Test
+    void itCountsOnlyIfAllHaveToAnswer() {
+        ward.silent(2);
+        assertThat(ward.report().findings()).isEmpty();
+        assertThat(ward.report().unknown()).containsExactly("how pvhp2 (node 2) sees itself: no route");
+        assertThat(Doctor.examine(ward.facts(), true).findings())
+                .extracting(Finding::code)
+                .containsExactly("QR-NODE-010");
+    }
 }

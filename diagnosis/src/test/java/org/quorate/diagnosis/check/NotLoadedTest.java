@@ -7,14 +7,15 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class NotLoadedTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aReloadWillDo() {
-Finding finding = ward.file(1, "totem.join", "60").file(2, "totem.join", "60").file(3, "totem.join", "60").first(new NotLoaded(), Severity.WARNING);
-assertThat(finding.headline()).contains("does not run with what its corosync.conf says");
-assertThat(finding.command()).isEqualTo("quorate cfgtool -R");
-}
-
-
+    @Test
+    void aReloadWillDo() {
+        Finding finding = ward.file(1, "totem.join", "60")
+                .file(2, "totem.join", "60")
+                .file(3, "totem.join", "60")
+                .first(new NotLoaded(), Severity.WARNING);
+        assertThat(finding.headline()).contains("does not run with what its corosync.conf says");
+        assertThat(finding.command()).isEqualTo("quorate cfgtool -R");
+    }
 }

@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class OtherClusterNameTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void anotherName() {
-Finding finding = ward.file(3, "totem.cluster_name", "other").first(new OtherClusterName(), Severity.WARNING);
-assertThat(finding.headline()).contains("another cluster_name");
-assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
-}
-
-
+    @Test
+    void anotherName() {
+        Finding finding = ward.file(3, "totem.cluster_name", "other").first(new OtherClusterName(), Severity.WARNING);
+        assertThat(finding.headline()).contains("another cluster_name");
+        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+    }
 }

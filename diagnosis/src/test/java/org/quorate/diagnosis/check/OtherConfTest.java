@@ -7,14 +7,13 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class OtherConfTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void anOldVersionThatHasEndedTheEngine() {
-Finding finding = ward.noEngine(3).file(3, "totem.config_version", "1").first(new OtherConf(), Severity.FAILURE);
-assertThat(finding.headline()).contains("another config_version");
-assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
-}
-
-
+    @Test
+    void anOldVersionThatHasEndedTheEngine() {
+        Finding finding =
+                ward.noEngine(3).file(3, "totem.config_version", "1").first(new OtherConf(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("another config_version");
+        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+    }
 }

@@ -7,14 +7,13 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class OtherNodeListTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void otherVotes() {
-Finding finding = ward.file(3, "nodelist.node.0.quorum_votes", "2").first(new OtherNodeList(), Severity.WARNING);
-assertThat(finding.headline()).contains("another node list");
-assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
-}
-
-
+    @Test
+    void otherVotes() {
+        Finding finding =
+                ward.file(3, "nodelist.node.0.quorum_votes", "2").first(new OtherNodeList(), Severity.WARNING);
+        assertThat(finding.headline()).contains("another node list");
+        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+    }
 }

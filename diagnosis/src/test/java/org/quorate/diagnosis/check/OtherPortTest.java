@@ -7,14 +7,13 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class OtherPortTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void itExplainsItsLink() {
-Finding finding = ward.down(3, 1).conf(3, "totem.interface.1.mcastport", "5500").first(new OtherPort(), Severity.WARNING);
-assertThat(finding.headline()).contains("another port");
-assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
-}
-
-
+    @Test
+    void itExplainsItsLink() {
+        Finding finding =
+                ward.down(3, 1).conf(3, "totem.interface.1.mcastport", "5500").first(new OtherPort(), Severity.WARNING);
+        assertThat(finding.headline()).contains("another port");
+        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+    }
 }

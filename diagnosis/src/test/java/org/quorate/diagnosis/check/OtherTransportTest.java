@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class OtherTransportTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void udpuBesideKnet() {
-Finding finding = ward.out(3).conf(3, "totem.transport", "udpu").first(new OtherTransport(), Severity.FAILURE);
-assertThat(finding.headline()).contains("another transport");
-assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
-}
-
-
+    @Test
+    void udpuBesideKnet() {
+        Finding finding = ward.out(3).conf(3, "totem.transport", "udpu").first(new OtherTransport(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("another transport");
+        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+    }
 }

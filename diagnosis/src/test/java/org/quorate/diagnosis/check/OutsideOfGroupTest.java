@@ -8,14 +8,15 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class OutsideOfGroupTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void localMode() {
-Finding finding = ward.set(1, "/ring/groups/pve_dcdb_v1", List.of(2, 3)).set(1, "/units/0/state", "inactive").first(new OutsideOfGroup(), Severity.FAILURE);
-assertThat(finding.headline()).contains("takes no part");
-assertThat(finding.command()).isEqualTo("kill 101 && tail --pid 101 -f /dev/null && systemctl restart pve-cluster");
-}
-
-
+    @Test
+    void localMode() {
+        Finding finding = ward.set(1, "/ring/groups/pve_dcdb_v1", List.of(2, 3))
+                .set(1, "/units/0/state", "inactive")
+                .first(new OutsideOfGroup(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("takes no part");
+        assertThat(finding.command())
+                .isEqualTo("kill 101 && tail --pid 101 -f /dev/null && systemctl restart pve-cluster");
+    }
 }

@@ -8,14 +8,13 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class ServerAwayTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void noConnection() {
-Finding finding = ward.all("/device", new QuorumDevice("witness", 5403, "Connection refused", 0)).first(new ServerAway(), Severity.WARNING);
-assertThat(finding.headline()).contains("server witness is away");
-assertThat(finding.command()).isEqualTo("ssh root@witness systemctl start corosync-qnetd");
-}
-
-
+    @Test
+    void noConnection() {
+        Finding finding = ward.all("/device", new QuorumDevice("witness", 5403, "Connection refused", 0))
+                .first(new ServerAway(), Severity.WARNING);
+        assertThat(finding.headline()).contains("server witness is away");
+        assertThat(finding.command()).isEqualTo("ssh root@witness systemctl start corosync-qnetd");
+    }
 }

@@ -8,13 +8,13 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class SharedInterfaceTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void allLinksOnBridgesOfGuests() {
-Finding finding = ward.set(1, "/adapters/0/guests", List.of("tap100i0")).set(1, "/adapters/1/guests", List.of("veth101i0")).first(new SharedInterface(), Severity.WARNING);
-assertThat(finding.headline()).contains("share their interfaces");
-}
-
-
+    @Test
+    void allLinksOnBridgesOfGuests() {
+        Finding finding = ward.set(1, "/adapters/0/guests", List.of("tap100i0"))
+                .set(1, "/adapters/1/guests", List.of("veth101i0"))
+                .first(new SharedInterface(), Severity.WARNING);
+        assertThat(finding.headline()).contains("share their interfaces");
+    }
 }

@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class SlowTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void twentyMilliseconds() {
-Finding finding = ward.echoes(3, 0, "median_us", 20_000).first(new Slow(), Severity.WARNING);
-assertThat(finding.headline()).contains("is slow");
-assertThat(finding.command()).isEqualTo("quorate config advise");
-}
-
-
+    @Test
+    void twentyMilliseconds() {
+        Finding finding = ward.echoes(3, 0, "median_us", 20_000).first(new Slow(), Severity.WARNING);
+        assertThat(finding.headline()).contains("is slow");
+        assertThat(finding.command()).isEqualTo("quorate config advise");
+    }
 }

@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class SplitBrainTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void theSmallerPartIsStopped() {
-Finding finding = ward.out(1).set(1, "/ring/quorate", true).first(new SplitBrain(), Severity.FAILURE);
-assertThat(finding.headline()).contains("split brain: pvhp1");
-assertThat(finding.command()).isEqualTo("systemctl stop corosync");
-}
-
-
+    @Test
+    void theSmallerPartIsStopped() {
+        Finding finding = ward.out(1).set(1, "/ring/quorate", true).first(new SplitBrain(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("split brain: pvhp1");
+        assertThat(finding.command()).isEqualTo("systemctl stop corosync");
+    }
 }

@@ -9,13 +9,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class StalledTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aStallOfTheLastHour() {
-Finding finding = ward.set(1, "/ring/stalls", List.of(new Ring.Stall(Ward.NOW - 60_000, 9000))).first(new Stalled(), Severity.WARNING);
-assertThat(finding.headline()).contains("stood still once");
-}
-
-
+    @Test
+    void aStallOfTheLastHour() {
+        Finding finding = ward.set(1, "/ring/stalls", List.of(new Ring.Stall(Ward.NOW - 60_000, 9000)))
+                .first(new Stalled(), Severity.WARNING);
+        assertThat(finding.headline()).contains("stood still once");
+    }
 }

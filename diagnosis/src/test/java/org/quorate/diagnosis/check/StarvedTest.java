@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class StarvedTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aQuotaIsTakenAway() {
-Finding finding = ward.set(1, "/units/1/cpu_quota", "50ms").first(new Starved(), Severity.WARNING);
-assertThat(finding.headline()).contains("starved");
-assertThat(finding.command()).isEqualTo("systemctl set-property corosync CPUQuota=");
-}
-
-
+    @Test
+    void aQuotaIsTakenAway() {
+        Finding finding = ward.set(1, "/units/1/cpu_quota", "50ms").first(new Starved(), Severity.WARNING);
+        assertThat(finding.headline()).contains("starved");
+        assertThat(finding.command()).isEqualTo("systemctl set-property corosync CPUQuota=");
+    }
 }

@@ -7,13 +7,11 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class SwappingTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void halfOfItInSwap() {
-Finding finding = ward.set(1, "/programs/0/swapped_kib", 100_000).first(new Swapping(), Severity.WARNING);
-assertThat(finding.headline()).contains("corosync on pvhp1 (node 1) is swapped out");
-}
-
-
+    @Test
+    void halfOfItInSwap() {
+        Finding finding = ward.set(1, "/programs/0/swapped_kib", 100_000).first(new Swapping(), Severity.WARNING);
+        assertThat(finding.headline()).contains("corosync on pvhp1 (node 1) is swapped out");
+    }
 }

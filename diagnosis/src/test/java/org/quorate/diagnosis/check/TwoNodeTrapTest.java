@@ -7,11 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class TwoNodeTrapTest {
-@Test
-void withTheFileSystem() {
-Finding finding = new Ward(2).confAll("quorum.two_node", "1").all("/ring/votes/quorum", 1).first(new TwoNodeTrap(), Severity.WARNING);
-assertThat(finding.headline()).contains("both nodes keep their quorum");
-}
-
-
+    @Test
+    void withTheFileSystem() {
+        Finding finding = new Ward(2)
+                .confAll("quorum.two_node", "1")
+                .all("/ring/votes/quorum", 1)
+                .first(new TwoNodeTrap(), Severity.WARNING);
+        assertThat(finding.headline()).contains("both nodes keep their quorum");
+    }
 }

@@ -7,21 +7,22 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class UnusableConfTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void aFileThatNoEngineTakesIsAFailureOnceThatHasEnded() {
-Finding finding = ward.noEngine(3).set(3, "/conf/refusal", "parser error: Missing closing brace").first(new UnusableConf(), Severity.FAILURE);
-assertThat(finding.headline()).contains("no engine starts with the corosync.conf of pvhp3");
-assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
-}
+    @Test
+    void aFileThatNoEngineTakesIsAFailureOnceThatHasEnded() {
+        Finding finding = ward.noEngine(3)
+                .set(3, "/conf/refusal", "parser error: Missing closing brace")
+                .first(new UnusableConf(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("no engine starts with the corosync.conf of pvhp3");
+        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+    }
 
-@Test
-void aMissingKey() {
-Finding finding = ward.set(1, "/conf/refusal", "Could not open /etc/corosync/authkey").first(new UnusableConf(), Severity.WARNING);
-assertThat(finding.headline()).contains("with the key of pvhp1");
-assertThat(finding.command()).isEqualTo(Ward.KEY_OF_2_TO_1);
-}
-
-
+    @Test
+    void aMissingKey() {
+        Finding finding = ward.set(1, "/conf/refusal", "Could not open /etc/corosync/authkey")
+                .first(new UnusableConf(), Severity.WARNING);
+        assertThat(finding.headline()).contains("with the key of pvhp1");
+        assertThat(finding.command()).isEqualTo(Ward.KEY_OF_2_TO_1);
+    }
 }

@@ -46,8 +46,9 @@ import org.quorate.diagnosis.history.LogReading;
 /** The facts of a healthy cluster with two links, which a test makes sick. Node 1 asks. */
 public final class Ward {
     public static final long NOW = 1_800_000_000_000L;
-    static final String CONF_OF_1_TO_3 = "ssh -t root@10.77.0.3 'scp -p root@10.77.0.1:/etc/corosync/corosync.conf /etc/corosync/corosync.conf.new"
-            + " && mv -b /etc/corosync/corosync.conf.new /etc/corosync/corosync.conf && systemctl restart corosync'";
+    static final String CONF_OF_1_TO_3 =
+            "ssh -t root@10.77.0.3 'scp -p root@10.77.0.1:/etc/corosync/corosync.conf /etc/corosync/corosync.conf.new"
+                    + " && mv -b /etc/corosync/corosync.conf.new /etc/corosync/corosync.conf && systemctl restart corosync'";
     static final String KEY_OF_2_TO_1 = "scp -p root@10.77.0.2:/etc/corosync/authkey /etc/corosync/authkey.new"
             + " && mv -b /etc/corosync/authkey.new /etc/corosync/authkey && systemctl restart corosync";
 
@@ -70,10 +71,34 @@ public final class Ward {
     private Settings settings() {
         long token = 3000 + 650L * Math.max(0, ids.size() - 2);
         Map<String, String> values = new TreeMap<>(Map.of(
-                "totem.cluster_name", "ward", "totem.config_version", "3", "totem.transport", "knet", "totem.crypto_cipher", "aes256", "totem.crypto_hash", "sha256",
-                "totem.keyfile", "/etc/corosync/authkey", "totem.token", "" + token, "totem.consensus", "" + token * 6 / 5));
+                "totem.cluster_name",
+                "ward",
+                "totem.config_version",
+                "3",
+                "totem.transport",
+                "knet",
+                "totem.crypto_cipher",
+                "aes256",
+                "totem.crypto_hash",
+                "sha256",
+                "totem.keyfile",
+                "/etc/corosync/authkey",
+                "totem.token",
+                "" + token,
+                "totem.consensus",
+                "" + token * 6 / 5));
         for (long id : ids) {
-            Map.of("nodeid", "" + id, "name", "pvhp" + id, "quorum_votes", "1", "ring0_addr", address(id, 0), "ring1_addr", address(id, 1))
+            Map.of(
+                            "nodeid",
+                            "" + id,
+                            "name",
+                            "pvhp" + id,
+                            "quorum_votes",
+                            "1",
+                            "ring0_addr",
+                            address(id, 0),
+                            "ring1_addr",
+                            address(id, 1))
                     .forEach((key, value) -> values.put("nodelist.node." + (id - 1) + '.' + key, value));
         }
         return new Settings(values);
@@ -86,25 +111,76 @@ public final class Ward {
         for (long other : ids) {
             for (int link = 0; link < 2; link++) {
                 if (other == id) {
-                    adapters.add(new Adapter("eth" + link, true, true, 1500, Map.of(address(id, link), 24), false, List.of(), ""));
+                    adapters.add(new Adapter(
+                            "eth" + link, true, true, 1500, Map.of(address(id, link), 24), false, List.of(), ""));
                 } else {
-                    links.add(new Link(other, link, address(id, link), address(other, link), true, 1397, 300, 1, 900, 899, 900, null));
+                    links.add(new Link(
+                            other,
+                            link,
+                            address(id, link),
+                            address(other, link),
+                            true,
+                            1397,
+                            300,
+                            1,
+                            900,
+                            899,
+                            900,
+                            null));
                     echoes.add(new Echo(other, link, 50, 50, 200, 40, 1500, 1500));
                 }
             }
         }
-        Ring.Votes votes = new Ring.Votes(ids.size(), ids.size(), ids.size() / 2 + 1, List.of("quorate"), 0, ids.stream().collect(Collectors.toMap(each -> each, _ -> 1L)));
+        Ring.Votes votes = new Ring.Votes(
+                ids.size(),
+                ids.size(),
+                ids.size() / 2 + 1,
+                List.of("quorate"),
+                0,
+                ids.stream().collect(Collectors.toMap(each -> each, _ -> 1L)));
         return new NodeFacts(
-                id, "pvhp" + id, "0.1.0", NOW,
+                id,
+                "pvhp" + id,
+                "0.1.0",
+                NOW,
                 new Conf("/etc/corosync/corosync.conf", NOW - LONG_AGO, settings(), "", Map.of(), "aa"),
-                new Ring(settings(), "1.5", true, ids, votes, links, Map.of(), List.of(), List.of(), Map.of(Ring.TREE_GROUP, ids)),
-                List.of(new Program(Program.ENGINE, 100 * id, true, false, LONG_AGO, 100_000, 0, 1), new Program(Program.FILES, 100 * id + 1, true, false, LONG_AGO, 90_000, 0, 1)),
-                Stream.of(Unit.FILES, Unit.ENGINE, Unit.API).map(name -> new Unit(name, "active", LONG_AGO, "success", 0, true, false, false, "")).toList(),
-                adapters, echoes, List.of(),
+                new Ring(
+                        settings(),
+                        "1.5",
+                        true,
+                        ids,
+                        votes,
+                        links,
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of(Ring.TREE_GROUP, ids)),
+                List.of(
+                        new Program(Program.ENGINE, 100 * id, true, false, LONG_AGO, 100_000, 0, 1),
+                        new Program(Program.FILES, 100 * id + 1, true, false, LONG_AGO, 90_000, 0, 1)),
+                Stream.of(Unit.FILES, Unit.ENGINE, Unit.API)
+                        .map(name -> new Unit(name, "active", LONG_AGO, "success", 0, true, false, false, ""))
+                        .toList(),
+                adapters,
+                echoes,
+                List.of(),
                 List.of(new Disk("/var/lib/corosync", "/var", 50L << 30, 100L << 30, false, 3)),
                 new Machine(4, 0.2, "performance", "acpi-cpufreq", 8_000_000),
-                new Tree("/etc/pve", Tree.State.WRITABLE, settings(), Map.of(), Map.of("pvhp1", 0), "", false, false, 40_000, 100),
-                null, List.of(), List.of(), Map.of());
+                new Tree(
+                        "/etc/pve",
+                        Tree.State.WRITABLE,
+                        settings(),
+                        Map.of(),
+                        Map.of("pvhp1", 0),
+                        "",
+                        false,
+                        false,
+                        40_000,
+                        100),
+                null,
+                List.of(),
+                List.of(),
+                Map.of());
     }
 
     private JsonNode json(long id) {
@@ -114,7 +190,8 @@ public final class Ward {
     /** @param pointer into the facts as JSON */
     Ward set(long id, String pointer, @Nullable Object value) {
         JsonPointer path = JsonPointer.compile(pointer);
-        ((ObjectNode) json(id).at(path.head())).set(path.last().getMatchingProperty(), FactsJson.MAPPER.valueToTree(value));
+        ((ObjectNode) json(id).at(path.head()))
+                .set(path.last().getMatchingProperty(), FactsJson.MAPPER.valueToTree(value));
         return this;
     }
 
@@ -141,7 +218,8 @@ public final class Ward {
     /** Changes a member of all that is told of one node's link, from either end. */
     private Ward ways(String list, long id, int link, String member, Object value) {
         nodes.forEach((teller, facts) -> facts.at(list).forEach(way -> {
-            if (way.path("link").asInt() == link && (teller == id || way.path("node").asLong() == id)) {
+            if (way.path("link").asInt() == link
+                    && (teller == id || way.path("node").asLong() == id)) {
                 ((ObjectNode) way).set(member, FactsJson.MAPPER.valueToTree(value));
             }
         }));
@@ -161,7 +239,9 @@ public final class Ward {
         List<Long> rest = ids.stream().filter(each -> each != id).toList();
         for (long each : ids) {
             List<Long> members = each == id ? List.of(id) : rest;
-            set(each, "/ring/members", members).set(each, "/ring/votes/total", members.size()).set(each, "/ring/quorate", each != id);
+            set(each, "/ring/members", members)
+                    .set(each, "/ring/votes/total", members.size())
+                    .set(each, "/ring/quorate", each != id);
             set(each, "/ring/votes/of_members", members.stream().collect(Collectors.toMap(member -> member, _ -> 1)));
         }
         return down(id, 0).down(id, 1);
@@ -198,12 +278,19 @@ public final class Ward {
         try {
             for (long id : ids) {
                 NodeFacts facts = nodes.containsKey(id) ? FactsJson.read(json(id)) : null;
-                answers.add(new Answer(id, "pvhp" + id, facts, address(id, 0), facts == null ? "no route" : "", skews.getOrDefault(id, 0L)));
+                answers.add(new Answer(
+                        id,
+                        "pvhp" + id,
+                        facts,
+                        address(id, 0),
+                        facts == null ? "no route" : "",
+                        skews.getOrDefault(id, 0L)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new ClusterFacts(new Node(1, "pvhp1", Objects.requireNonNull(answers.getFirst().facts())), answers, null);
+        return new ClusterFacts(
+                new Node(1, "pvhp1", Objects.requireNonNull(answers.getFirst().facts())), answers, null);
     }
 
     Report report() {
@@ -213,13 +300,17 @@ public final class Ward {
     /** What the doctor says first, which has to come from this check, and leave no symptom unexplained. */
     Finding first(Check check, Severity severity) {
         Report report = report();
-        List<Finding> all = Stream.concat(report.findings().stream(), report.notes().stream()).toList();
+        List<Finding> all = Stream.concat(report.findings().stream(), report.notes().stream())
+                .toList();
         assertThat(report.unknown()).noneMatch(line -> line.contains("has failed"));
         assertThat(all).as("findings").isNotEmpty();
         assertThat(all.getFirst().code()).as("%s", all).isEqualTo(check.code());
         assertThat(all.getFirst().severity()).isEqualTo(severity);
         if (!(check instanceof SplitBrain)) {
-            assertThat(all).noneMatch(later -> List.of(Stage.SYMPTOM, Stage.UNEXPLAINED).contains(later.stage()) && !later.code().equals(check.code()));
+            assertThat(all)
+                    .noneMatch(
+                            later -> List.of(Stage.SYMPTOM, Stage.UNEXPLAINED).contains(later.stage())
+                                    && !later.code().equals(check.code()));
         }
         return all.getFirst();
     }

@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class WirelessTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void oneLinkIsEnough() {
-Finding finding = ward.set(1, "/adapters/0/wireless", true).first(new Wireless(), Severity.WARNING);
-assertThat(finding.headline()).contains("is wireless");
-assertThat(finding.command()).isEqualTo("iw dev eth0 set power_save off");
-}
-
-
+    @Test
+    void oneLinkIsEnough() {
+        Finding finding = ward.set(1, "/adapters/0/wireless", true).first(new Wireless(), Severity.WARNING);
+        assertThat(finding.headline()).contains("is wireless");
+        assertThat(finding.command()).isEqualTo("iw dev eth0 set power_save off");
+    }
 }

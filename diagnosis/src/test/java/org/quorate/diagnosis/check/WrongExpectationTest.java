@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class WrongExpectationTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void tooMany() {
-Finding finding = ward.all("/ring/votes/expected", 5).first(new WrongExpectation(), Severity.WARNING);
-assertThat(finding.headline()).contains("5 votes expected, while the listed nodes have 3");
-assertThat(finding.command()).isEqualTo("quorate quorumtool -e 3");
-}
-
-
+    @Test
+    void tooMany() {
+        Finding finding = ward.all("/ring/votes/expected", 5).first(new WrongExpectation(), Severity.WARNING);
+        assertThat(finding.headline()).contains("5 votes expected, while the listed nodes have 3");
+        assertThat(finding.command()).isEqualTo("quorate quorumtool -e 3");
+    }
 }

@@ -7,14 +7,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
 class WrongKeyTest {
-private final Ward ward = new Ward(3);
+    private final Ward ward = new Ward(3);
 
-@Test
-void theAskerMayBeTheOneThatIsWrong() {
-Finding finding = ward.out(1).set(1, "/conf/key_fingerprint", "ff").first(new WrongKey(), Severity.FAILURE);
-assertThat(finding.headline()).contains("pvhp1 (node 1) has another key than pvhp2");
-assertThat(finding.command()).isEqualTo(Ward.KEY_OF_2_TO_1);
-}
-
-
+    @Test
+    void theAskerMayBeTheOneThatIsWrong() {
+        Finding finding = ward.out(1).set(1, "/conf/key_fingerprint", "ff").first(new WrongKey(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("pvhp1 (node 1) has another key than pvhp2");
+        assertThat(finding.command()).isEqualTo(Ward.KEY_OF_2_TO_1);
+    }
 }

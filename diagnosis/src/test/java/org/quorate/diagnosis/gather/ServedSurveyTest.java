@@ -21,10 +21,15 @@ class ServedSurveyTest {
     @Test
     void whatTheServiceFindsArrivesWhole(@TempDir Path directory) throws IOException {
         Path socket = directory.resolve("s");
-        try (var _ = new SurveyServer(asksOthers -> _ -> asksOthers ? served : own, org.junit.jupiter.api.Assertions::fail).listen(socket, false)) {
+        try (var _ = new SurveyServer(
+                        asksOthers -> _ -> asksOthers ? served : own, org.junit.jupiter.api.Assertions::fail)
+                .listen(socket, false)) {
             ServedSurvey survey = new ServedSurvey(socket, true, _ -> own);
             // a server that is slow to greet is rightly passed over
-            assertThat(Stream.generate(() -> survey.take(Duration.ofMinutes(1))).limit(20).anyMatch(served::equals)).isTrue();
+            assertThat(Stream.generate(() -> survey.take(Duration.ofMinutes(1)))
+                            .limit(20)
+                            .anyMatch(served::equals))
+                    .isTrue();
         }
     }
 

@@ -21,20 +21,24 @@ class StoryTest {
     void whatAllSawIsToldOnce() {
         for (long node : List.of(1L, 2L)) {
             ward.log(node, 60_000, "link: host: 3 link: 0 is down")
-                    .log(node, 59_000, "A processor failed, forming new configuration: token timed out (3650ms), waiting 4380ms for consensus.")
+                    .log(
+                            node,
+                            59_000,
+                            "A processor failed, forming new configuration: token timed out (3650ms), waiting 4380ms for consensus.")
                     .log(node, 55_000, "A new membership (1.d) was formed. Members left: 3")
                     .log(node, 55_000, "Failed to receive the leave message. failed: 3")
-                    .log(node, 9000, "rx: host: 3 link: 0 is up")
-                    .log(node, 8000, "A new membership (1.11) was formed. Members joined: 3");
+                    .log(node, 9000, "rx: host: 3 link: 0 is up").log(
+                    node, 8000, "A new membership (1.11) was formed. Members joined: 3");
         }
-        ward.log(3, 54_000, "This node is within the non-primary component and will NOT provide any services.")
-                .log(3, 8000, "A new membership (1.11) was formed. Members joined: 1 2");
-        assertThat(story()).containsExactly(
-                "Link 0 went down from pvhp3 to pvhp1 and pvhp2.",
-                "pvhp1 and pvhp2 went on without pvhp3, after the token was lost (ring 1.d).",
-                "pvhp3 lost quorum, and could not write.",
-                "Link 0 came back from pvhp3 to pvhp1 and pvhp2.",
-                "pvhp3 joined pvhp1 and pvhp2 (ring 1.11).");
+        ward.log(3, 54_000, "This node is within the non-primary component and will NOT provide any services.").log(
+                3, 8000, "A new membership (1.11) was formed. Members joined: 1 2");
+        assertThat(story())
+                .containsExactly(
+                        "Link 0 went down from pvhp3 to pvhp1 and pvhp2.",
+                        "pvhp1 and pvhp2 went on without pvhp3, after the token was lost (ring 1.d).",
+                        "pvhp3 lost quorum, and could not write.",
+                        "Link 0 came back from pvhp3 to pvhp1 and pvhp2.",
+                        "pvhp3 joined pvhp1 and pvhp2 (ring 1.11).");
     }
 
     @Test
@@ -46,14 +50,20 @@ class StoryTest {
 
     @Test
     void aTerminalIsNotSteered() {
-        assertThat(Story.of(ward.log(1, 0, "Killed by node 2 : \u001b[2J").facts()).getFirst().text()).isEqualTo("pvhp1 logged: Killed by node 2 : ?[2J");
+        assertThat(Story.of(ward.log(1, 0, "Killed by node 2 : \u001b[2J").facts())
+                        .getFirst()
+                        .text())
+                .isEqualTo("pvhp1 logged: Killed by node 2 : ?[2J");
     }
 
     @Test
     void corosyncsLogsAreRead() {
         ZonedDateTime now = ZonedDateTime.of(2027, 1, 2, 0, 0, 0, 0, ZoneOffset.UTC);
-        assertThat(LogFormats.file("half a li\nDec 31 23:59:58.021 [11974] node1 corosync notice  [MAIN  ] text\nFeb 30 00:00:00 [1] a corosync info    [KNET  ] x", now))
-                .first().isEqualTo(new LogLine(Instant.parse("2026-12-31T23:59:58.021Z").toEpochMilli(), "notice", "text"));
+        assertThat(LogFormats.file(
+                        "half a li\nDec 31 23:59:58.021 [11974] node1 corosync notice  [MAIN  ] text\nFeb 30 00:00:00 [1] a corosync info    [KNET  ] x",
+                        now))
+                .first()
+                .isEqualTo(new LogLine(Instant.parse("2026-12-31T23:59:58.021Z").toEpochMilli(), "notice", "text"));
         assertThat(LogFormats.journal("1798167198.123456 pvhp1 corosync[81]:   [KNET  ] link: host: 2 link: 1 is down"))
                 .containsExactly(new LogLine(1_798_167_198_123L, "", "link: host: 2 link: 1 is down"));
     }

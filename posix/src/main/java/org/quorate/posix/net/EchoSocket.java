@@ -3,8 +3,8 @@ package org.quorate.posix.net;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static org.quorate.posix.libc.SocketStructures.AF_INET6;
 import static org.quorate.posix.libc.SocketStructures.AF_INET;
+import static org.quorate.posix.libc.SocketStructures.AF_INET6;
 import static org.quorate.posix.libc.SocketStructures.SOCK_DGRAM;
 import static org.quorate.posix.libc.SocketStructures.SOCK_NONBLOCK;
 
@@ -70,9 +70,11 @@ public final class EchoSocket implements AutoCloseable {
         int protocol = local.isV6() ? IPPROTO_ICMPV6 : IPPROTO_ICMP;
         EchoSocket socket;
         try {
-            socket = new EchoSocket(Descriptor.socket(family, SOCK_DGRAM | SOCK_NONBLOCK, protocol), local.isV6(), false, mark);
+            socket = new EchoSocket(
+                    Descriptor.socket(family, SOCK_DGRAM | SOCK_NONBLOCK, protocol), local.isV6(), false, mark);
         } catch (PosixException notAdmitted) {
-            socket = new EchoSocket(Descriptor.socket(family, SOCK_RAW | SOCK_NONBLOCK, protocol), local.isV6(), true, mark);
+            socket = new EchoSocket(
+                    Descriptor.socket(family, SOCK_RAW | SOCK_NONBLOCK, protocol), local.isV6(), true, mark);
         }
         try {
             socket.prepare(new UdpAddress(local, 0));
@@ -119,7 +121,9 @@ public final class EchoSocket implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment target = address.sockaddr(arena);
             MemorySegment data = arena.allocate(message.capacity());
-            message.put(0, (byte) (isV6 ? REQUEST_V6 : REQUEST)).putShort(4, (short) mark).putShort(6, (short) number);
+            message.put(0, (byte) (isV6 ? REQUEST_V6 : REQUEST))
+                    .putShort(4, (short) mark)
+                    .putShort(6, (short) number);
             message.putLong(MARK, mark).putInt(NUMBER, number).putLong(SENT, nowMicros());
             // that of ICMPv6 is the kernel's to make
             message.putShort(2, isV6 ? 0 : checksum(message));
@@ -146,7 +150,8 @@ public final class EchoSocket implements AutoCloseable {
             for (long length = read(data); length >= 0; length = read(data)) {
                 int at = isRaw && !isV6 ? 4 * (packet.get(0) & 0xF) : 0;
                 if (length >= at + LEAST_BYTES && packet.getLong(at + MARK) == mark) {
-                    return new Reply(packet.getInt(at + NUMBER), Math.max(0, arrivalMicros(arena) - packet.getLong(at + SENT)));
+                    return new Reply(
+                            packet.getInt(at + NUMBER), Math.max(0, arrivalMicros(arena) - packet.getLong(at + SENT)));
                 }
             }
             return null;

@@ -2,8 +2,8 @@ package org.quorate.posix.net;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static org.quorate.posix.libc.SocketStructures.AF_INET6;
 import static org.quorate.posix.libc.SocketStructures.AF_INET;
+import static org.quorate.posix.libc.SocketStructures.AF_INET6;
 import static org.quorate.posix.libc.SocketStructures.NET_SHORT;
 import static org.quorate.posix.libc.SocketStructures.SA_PORT;
 import static org.quorate.posix.libc.SocketStructures.SIN6_BYTES;
