@@ -12,6 +12,7 @@ final class SchedulingWatch {
     private static final long NANOS_PER_MS = 1_000_000;
 
     private long lastRunNanos;
+    private long plannedTokenNanos;
     private long nextDeadlineNanos = Long.MAX_VALUE;
 
     void start(long nowNanos) {
@@ -29,11 +30,13 @@ final class SchedulingWatch {
         }
         long tokenNanos = node.configuration().totem().get(TOKEN_MS) * NANOS_PER_MS;
         long gap = nowNanos - lastRunNanos;
-        long threshold = tokenNanos / 5 * 4;
+        // a reload may have shortened the timeout by which this look was planned
+        long threshold = Math.max(tokenNanos, plannedTokenNanos) / 5 * 4;
         if (gap > threshold) {
             node.onSchedulingGap(nowNanos, System.currentTimeMillis(), gap, threshold);
         }
         lastRunNanos = nowNanos;
+        plannedTokenNanos = tokenNanos;
         nextDeadlineNanos = nowNanos + tokenNanos / 3;
     }
 }
