@@ -92,6 +92,11 @@ abstract class DoctorStory extends MachineStory {
                 .toList();
     }
 
+    /** Else a remedy may lack the node to copy from. */
+    private static boolean hasAllFiles(JsonNode report) {
+        return !report.path("unknown").toString().matches(".*(sees itself|corosync.conf).*");
+    }
+
     private static boolean isComplete(JsonNode report) {
         return report.path("unknown").isEmpty()
                 && !report.path("notes").findValuesAsText("code").contains("QR-JOIN-001");
@@ -136,7 +141,7 @@ abstract class DoctorStory extends MachineStory {
                         asked,
                         drill.finding() + " first, in " + drill.name(),
                         report -> report.at("/findings/0/code").asText().equals(drill.finding())
-                                && (drill.needsHands() || isComplete(report)))
+                                && (drill.needsHands() || hasAllFiles(report)))
                 .at("/findings/0");
         String theirs = realTools(asked);
         if (browser != null) {

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.quorate.diagnosis.fact.Answer;
+import org.quorate.posix.net.NameResolver;
 import org.quorate.posix.process.Accounts;
 
 /**
@@ -79,7 +80,7 @@ final class Asking {
                 Thread.sleep((long) STAGGER_MS * addresses.indexOf(address));
                 try (Socket socket = new Socket(Proxy.NO_PROXY)) {
                     if (!first.isDone()) {
-                        socket.connect(new InetSocketAddress(address, port), CONNECT_MS);
+                        socket.connect(new InetSocketAddress(NameResolver.numeric(address), port), CONNECT_MS);
                     }
                     return first.complete(address);
                 } catch (IOException e) {
@@ -94,7 +95,7 @@ final class Asking {
         HttpsURLConnection connection;
         try {
             connection = (HttpsURLConnection)
-                    new URI("https", null, address, PORT, "/api2/json" + FactsAnswer.PATH, null, null)
+                    new URI("https", null, NameResolver.numeric(address), PORT, "/api2/json" + FactsAnswer.PATH, null, null)
                             .toURL()
                             .openConnection(Proxy.NO_PROXY);
         } catch (URISyntaxException e) {

@@ -15,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.util.concurrent.Future;
 import org.quorate.diagnosis.fact.QuorumDevice;
 import org.quorate.diagnosis.fact.Settings;
+import org.quorate.posix.net.NameResolver;
 
 /** The way to the quorum device's server, and this node's certificate for it. */
 final class DeviceSource {
@@ -34,7 +35,7 @@ final class DeviceSource {
 
     private static String obstacle(String host, int port, Budget budget) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(host, port), budget.less(100).leftMs());
+            socket.connect(new InetSocketAddress(NameResolver.numeric(host), port), budget.less(100).leftMs());
             return "";
         } catch (IOException e) {
             return e instanceof java.net.UnknownHostException

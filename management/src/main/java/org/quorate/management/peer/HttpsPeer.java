@@ -25,6 +25,7 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.Refusal;
 import org.quorate.management.keys.Certificates;
+import org.quorate.posix.net.NameResolver;
 
 /** A node's port 8006. It is known by its certificate's fingerprint alone, and is sent nothing before that has been compared. */
 public final class HttpsPeer implements Peer {
@@ -80,7 +81,7 @@ public final class HttpsPeer implements Peer {
     /** What whoever answers there shows. */
     public static String fingerprintAt(String host) throws IOException {
         try (SSLSocket socket = (SSLSocket) sockets(null).createSocket()) {
-            socket.connect(new InetSocketAddress(host, PORT), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(NameResolver.numeric(host), PORT), CONNECT_MILLIS);
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             socket.startHandshake();
             return Certificates.fingerprint(
@@ -121,8 +122,8 @@ public final class HttpsPeer implements Peer {
     }
 
     private HttpsURLConnection open(String method, String target) throws IOException {
-        URI uri =
-                URI.create("https://" + (host.contains(":") ? '[' + host + ']' : host) + ':' + PORT + PREFIX + target);
+        String address = NameResolver.numeric(host);
+        URI uri = URI.create("https://" + (address.contains(":") ? '[' + address + ']' : address) + ':' + PORT + PREFIX + target);
         HttpsURLConnection connection = (HttpsURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets(fingerprint));
         connection.setHostnameVerifier((_, _) -> true);

@@ -2,8 +2,8 @@ package org.quorate.posix.net;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static org.quorate.posix.libc.SocketStructures.AF_INET;
 import static org.quorate.posix.libc.SocketStructures.AF_INET6;
+import static org.quorate.posix.libc.SocketStructures.AF_INET;
 import static org.quorate.posix.libc.SocketStructures.SIN6_ADDRESS;
 import static org.quorate.posix.libc.SocketStructures.SIN6_BYTES;
 import static org.quorate.posix.libc.SocketStructures.SIN6_SCOPE;
@@ -119,6 +119,16 @@ public final class NameResolver {
         List<IpAddress> all = new ArrayList<>(first);
         all.addAll(second);
         return List.copyOf(all);
+    }
+
+    /**
+     * The first address of a name as text, IPv4 before IPv6, for a process in which Java knows only /etc/hosts. What is numeric or unknown is
+     * returned as it is.
+     */
+    public static String numeric(String host) {
+        return IpAddress.parse(host) != null
+                ? host
+                : resolve(host, Family.IPV4_FIRST).stream().findFirst().map(IpAddress::toString).orElse(host);
     }
 
     /** The name that getnameinfo(3) has for an address, or its numeric text. */
