@@ -10,6 +10,7 @@ import org.quorate.diagnosis.gather.SurveyServer;
 import org.quorate.management.Operator;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.host.Waiting;
+import org.quorate.posix.process.Scheduling;
 
 /** What the service does for {@code quorate doctor} of its own machine. */
 final class DoctorService {
@@ -38,7 +39,7 @@ final class DoctorService {
                 Waiting.pause(BEFORE_REHEARSAL);
             } while (!Files.exists(ThisMachine.COROSYNC_CONF));
             // of this thread, and those that it starts
-            org.quorate.posix.process.Scheduling.nice(NICEST);
+            Scheduling.nice(NICEST);
             MachineSurvey.rehearse(new Gatherer(Site.machine()).gather(BEFORE_REHEARSAL));
         } catch (IOException e) {
             log.warn("the doctor's first answer will be slow: " + e.getMessage());

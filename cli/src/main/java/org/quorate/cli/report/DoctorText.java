@@ -18,6 +18,7 @@ import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.history.Story;
 
 /** The doctor's report and the history, for people. */
@@ -89,7 +90,10 @@ public final class DoctorText {
                     + Words.count(report.findings().size() - failures, "warning") + " (" + looked
                     + "). More: quorate explain " + report.findings().getFirst().code();
         }
-        return (report.unknown().isEmpty() ? "All is well" : "Nothing wrong was found, but not all could be seen")
+        boolean isUnderWay = report.notes().stream().anyMatch(note -> note.stage() == Stage.TRANSITION);
+        return (report.unknown().isEmpty() && !isUnderWay
+                        ? "All is well"
+                        : "Nothing wrong was found, but not all could be seen")
                 + " (" + looked + ").";
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -76,6 +77,6 @@ public final class Flapping extends Check {
         return "from " + node.name() + " to "
                 + exam.cluster().title(downs.getFirst().node()) + " it failed " + downs.size() + " times since "
                 + exam.when(node, downs.getFirst().atMs())
-                + (isDaily ? ", always at about " + first.truncatedTo(java.time.temporal.ChronoUnit.MINUTES) : "");
+                + (isDaily ? ", always at about " + first.truncatedTo(ChronoUnit.MINUTES) : "");
     }
 }

@@ -76,7 +76,7 @@ public final class UnusableConf extends Check {
         model(exam, isGood)
                 .ifPresentOrElse(
                         model -> draft.remedy(
-                                "Give it the file of " + model.name() + ", and restart its engine.",
+                                "Give it the file of " + model.name() + ".",
                                 exam.commands().takeConf(node, model)),
                         () -> draft.remedy(
                                 "Correct the file. This lists all its errors.",

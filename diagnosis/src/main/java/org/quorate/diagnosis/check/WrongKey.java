@@ -32,7 +32,7 @@ public final class WrongKey extends Check {
                             + dissent.model().name())
                     .explains(Subject.conf(node.id()))
                     .remedy(
-                            "Give it the key of " + dissent.model().name() + ", and restart its engine.",
+                            "Give it the key of " + dissent.model().name() + ".",
                             exam.commands().takeKey(node, dissent.model()));
         }
     }

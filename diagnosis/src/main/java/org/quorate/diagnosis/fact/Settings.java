@@ -108,7 +108,7 @@ public record Settings(Map<String, String> values) {
                 .distinct()
                 .filter(key -> !text(key).equals(other.text(key)))
                 .sorted(Comparator.comparing((String key) -> !key.endsWith(".config_version"))
-                        .thenComparing(String::length));
+                        .thenComparingInt(String::length));
         return Stream.concat(
                         keys,
                         Set.copyOf(nodes()).equals(Set.copyOf(other.nodes())) ? Stream.of() : Stream.of("nodelist"))

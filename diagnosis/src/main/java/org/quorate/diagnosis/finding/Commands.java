@@ -61,9 +61,14 @@ public final class Commands {
         return "systemctl " + verb + " corosync";
     }
 
-    /** Gives a node another's corosync.conf, keeps its own beside it, and restarts its engine. */
+    /** Gives a node another's corosync.conf, keeps its own beside it, and restarts its engine unless that runs with the right one. */
     public String takeConf(Node to, Node from) {
-        return take(to, from, file(from), file(to));
+        return take(
+                to,
+                from,
+                file(from),
+                file(to),
+                !to.facts().settings().differences(from.facts().written()).isEmpty());
     }
 
     public String takeKey(Node to, Node from) {
@@ -71,7 +76,8 @@ public final class Commands {
                 to,
                 from,
                 from.facts().written().text("totem.keyfile"),
-                to.facts().written().text("totem.keyfile"));
+                to.facts().written().text("totem.keyfile"),
+                false);
     }
 
     private static String file(Node node) {
@@ -79,7 +85,7 @@ public final class Commands {
         return conf == null ? "/etc/corosync/corosync.conf" : conf.file();
     }
 
-    private String take(Node to, Node from, String source, String target) {
+    private String take(Node to, Node from, String source, String target, boolean runsWithOther) {
         if (cluster.practice() != null) {
             // each has a file with paths of its own
             return "quorate down" + cluster.practice() + " && quorate up" + cluster.practice();
@@ -91,8 +97,10 @@ public final class Commands {
                 "scp -p "
                         + Words.quoted("root@" + (address.contains(":") ? '[' + address + ']' : address) + ':'
                                 + harmless(source))
-                        + ' ' + fresh + " && mv -b " + fresh + ' ' + Words.quoted(absolute(target)) + " && "
-                        + engineHere("restart", to));
+                        + ' ' + fresh + " && mv -b " + fresh + ' ' + Words.quoted(absolute(target))
+                        + (runsWithOther || !to.facts().isQuorate() || !cluster.isIn(to.id())
+                                ? " && " + engineHere("restart", to)
+                                : ""));
     }
 
     /** A name that a node has told, as neither an option nor anything that a program such as nft could read as its language. */

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.finding;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,11 +19,12 @@ import org.quorate.diagnosis.fact.Settings;
 public record Dissent(Node node, String value, Node model, String modelValue) {
     /** @param question empty for a node that cannot tell */
     public static List<Dissent> among(List<Node> nodes, Function<Node, String> question) {
-        Map<Node, String> answers = new java.util.IdentityHashMap<>();
-        nodes.forEach(node -> answers.put(node, question.apply(node)));
-        List<Node> telling =
-                nodes.stream().filter(node -> !"".equals(answers.get(node))).toList();
-        Function<Node, String> answer = node -> Objects.requireNonNull(answers.get(node));
+        Map<Long, String> answers = new HashMap<>();
+        nodes.forEach(node -> answers.put(node.id(), question.apply(node)));
+        List<Node> telling = nodes.stream()
+                .filter(node -> !"".equals(answers.get(node.id())))
+                .toList();
+        Function<Node, String> answer = node -> Objects.requireNonNull(answers.get(node.id()));
         Optional<Node> model = telling.stream()
                 .max(Comparator.<Node, Boolean>comparing(node -> node.facts().isQuorate())
                         .thenComparingLong(node -> Collections.frequency(answers.values(), answer.apply(node)))
@@ -57,8 +59,7 @@ public record Dissent(Node node, String value, Node model, String modelValue) {
                 .because("its file was changed at " + exam.when(node, conf.changedMs()))
                 .explains(Subject.conf(node.id()));
         draft.remedy(
-                "Give it the file of " + model.name() + ", and restart its engine.",
-                exam.commands().takeConf(node, model));
+                "Give it the file of " + model.name() + ".", exam.commands().takeConf(node, model));
         return draft;
     }
 }

@@ -17,7 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -94,10 +96,16 @@ final class Asking {
     private static JsonNode byHttps(String address, Budget budget) throws IOException {
         HttpsURLConnection connection;
         try {
-            connection = (HttpsURLConnection)
-                    new URI("https", null, NameResolver.numeric(address), PORT, "/api2/json" + FactsAnswer.PATH, null, null)
-                            .toURL()
-                            .openConnection(Proxy.NO_PROXY);
+            connection = (HttpsURLConnection) new URI(
+                            "https",
+                            null,
+                            NameResolver.numeric(address),
+                            PORT,
+                            "/api2/json" + FactsAnswer.PATH,
+                            null,
+                            null)
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY);
         } catch (URISyntaxException e) {
             throw new IOException("'" + address + "' is no address", e);
         }
@@ -139,7 +147,7 @@ final class Asking {
 
     /** Makes the first message of a handshake. */
     static void rehearse() throws IOException {
-        javax.net.ssl.SSLEngine engine = context().createSSLEngine();
+        SSLEngine engine = context().createSSLEngine();
         engine.setUseClientMode(true);
         engine.wrap(
                 ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
@@ -148,7 +156,7 @@ final class Asking {
     private static SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new javax.net.ssl.KeyManager[0], new TrustManager[] {new Anybody()}, null);
+            context.init(new KeyManager[0], new TrustManager[] {new Anybody()}, null);
             return context;
         } catch (GeneralSecurityException everyJavaHasIt) {
             throw new IllegalStateException(everyJavaHasIt);

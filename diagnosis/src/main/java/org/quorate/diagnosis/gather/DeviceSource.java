@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -35,12 +36,12 @@ final class DeviceSource {
 
     private static String obstacle(String host, int port, Budget budget) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(NameResolver.numeric(host), port), budget.less(100).leftMs());
+            socket.connect(
+                    new InetSocketAddress(NameResolver.numeric(host), port),
+                    budget.less(100).leftMs());
             return "";
         } catch (IOException e) {
-            return e instanceof java.net.UnknownHostException
-                    ? "the name is not known"
-                    : String.valueOf(e.getMessage());
+            return e instanceof UnknownHostException ? "the name is not known" : String.valueOf(e.getMessage());
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
 import org.quorate.diagnosis.fact.Echo;
@@ -50,7 +51,7 @@ final class EchoSource {
     }
 
     private void open() throws IOException {
-        long mark = java.util.concurrent.ThreadLocalRandom.current().nextLong();
+        long mark = ThreadLocalRandom.current().nextLong();
         for (Way way : ways) {
             try {
                 if (!sockets.containsKey(way.from())) {

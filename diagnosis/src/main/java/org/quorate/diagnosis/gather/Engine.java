@@ -3,6 +3,7 @@ package org.quorate.diagnosis.gather;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.client.AccessDeniedException;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.ClusterUnavailableException;
@@ -33,7 +34,7 @@ final class Engine {
         try (Cluster cluster =
                 practice == null ? Cluster.connect(options) : Cluster.connect(practice.sockets(), options)) {
             return Optional.of(question.ask(cluster));
-        } catch (org.quorate.client.AccessDeniedException denied) {
+        } catch (AccessDeniedException denied) {
             throw new IOException("the engine tells it only to root", denied);
         } catch (ClusterTimeoutException late) {
             throw new Budget.Late();

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.gather;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,13 +87,13 @@ final class FilterMatch {
         int hostBits = net.length > 1 && net[1].matches("\\d{1,3}")
                 ? 8 * address.toBytes().length - Integer.parseInt(net[1])
                 : 0;
-        java.math.BigInteger own = number(address).shiftRight(hostBits);
+        BigInteger own = number(address).shiftRight(hostBits);
         return own.compareTo(number(first).shiftRight(hostBits)) >= 0
                 && own.compareTo(number(last).shiftRight(hostBits)) <= 0;
     }
 
-    private static java.math.BigInteger number(IpAddress address) {
-        return new java.math.BigInteger(1, address.toBytes());
+    private static BigInteger number(IpAddress address) {
+        return new BigInteger(1, address.toBytes());
     }
 
     /** @param rule as iptables-save prints it behind the chain's name */

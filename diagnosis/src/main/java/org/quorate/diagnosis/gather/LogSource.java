@@ -3,6 +3,7 @@ package org.quorate.diagnosis.gather;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,7 +51,7 @@ final class LogSource {
     private static String tail(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             channel.position(Math.max(0, channel.size() - MAX_BYTES));
-            return new String(java.nio.channels.Channels.newInputStream(channel).readNBytes(MAX_BYTES), UTF_8);
+            return new String(Channels.newInputStream(channel).readNBytes(MAX_BYTES), UTF_8);
         } catch (NoSuchFileException none) {
             return "";
         }

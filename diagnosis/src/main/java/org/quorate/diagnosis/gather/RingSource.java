@@ -183,6 +183,6 @@ final class RingSource {
                 link.pingsSent(),
                 link.pongsReceived(),
                 link.pingsReceived(),
-                !answered && (heard || hasWaited) ? heard : null);
+                (!answered && (heard || hasWaited)) ? heard : null);
     }
 }

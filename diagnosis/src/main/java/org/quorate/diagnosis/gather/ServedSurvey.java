@@ -2,6 +2,7 @@ package org.quorate.diagnosis.gather;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -32,7 +33,7 @@ public final class ServedSurvey implements Survey {
     @Override
     public ClusterFacts take(Duration length) {
         Budget budget = Budget.of(length);
-        try (SocketChannel server = SocketChannel.open(java.net.StandardProtocolFamily.UNIX)) {
+        try (SocketChannel server = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             InputStream in = Channels.newInputStream(server);
             if (Budget.of(GREETING).await(Budget.begin("greeting", () -> ask(server, budget) ? in.read() : -1))
                     == '\n') {

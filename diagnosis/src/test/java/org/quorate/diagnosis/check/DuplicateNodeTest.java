@@ -13,7 +13,7 @@ class DuplicateNodeTest {
     void anId() {
         Finding finding = ward.file(3, "nodelist.node.2.nodeid", "2").first(new DuplicateNode(), Severity.WARNING);
         assertThat(finding.headline()).contains("the id 2 twice: for pvhp2 and pvhp3");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(""));
     }
 
     @Test
@@ -21,6 +21,6 @@ class DuplicateNodeTest {
         Finding finding =
                 ward.file(3, "nodelist.node.2.ring1_addr", "10.77.1.2").first(new DuplicateNode(), Severity.WARNING);
         assertThat(finding.headline()).contains("the address 10.77.1.2 on link 1 twice");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(""));
     }
 }

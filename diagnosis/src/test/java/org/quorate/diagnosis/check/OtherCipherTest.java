@@ -13,6 +13,6 @@ class OtherCipherTest {
     void clearTextBesideEncrypted() {
         Finding finding = ward.out(3).conf(3, "totem.crypto_cipher", "none").first(new OtherCipher(), Severity.FAILURE);
         assertThat(finding.headline()).contains("another cipher");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

@@ -13,6 +13,6 @@ class OtherClusterNameTest {
     void anotherName() {
         Finding finding = ward.file(3, "totem.cluster_name", "other").first(new OtherClusterName(), Severity.WARNING);
         assertThat(finding.headline()).contains("another cluster_name");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(""));
     }
 }

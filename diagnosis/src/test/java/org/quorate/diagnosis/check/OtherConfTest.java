@@ -14,6 +14,6 @@ class OtherConfTest {
         Finding finding =
                 ward.noEngine(3).file(3, "totem.config_version", "1").first(new OtherConf(), Severity.FAILURE);
         assertThat(finding.headline()).contains("another config_version");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

@@ -14,6 +14,6 @@ class OtherNodeListTest {
         Finding finding =
                 ward.file(3, "nodelist.node.0.quorum_votes", "2").first(new OtherNodeList(), Severity.WARNING);
         assertThat(finding.headline()).contains("another node list");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(""));
     }
 }

@@ -14,6 +14,6 @@ class OtherPortTest {
         Finding finding =
                 ward.down(3, 1).conf(3, "totem.interface.1.mcastport", "5500").first(new OtherPort(), Severity.WARNING);
         assertThat(finding.headline()).contains("another port");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

@@ -13,6 +13,6 @@ class OtherTransportTest {
     void udpuBesideKnet() {
         Finding finding = ward.out(3).conf(3, "totem.transport", "udpu").first(new OtherTransport(), Severity.FAILURE);
         assertThat(finding.headline()).contains("another transport");
-        assertThat(finding.command()).isEqualTo(Ward.CONF_OF_1_TO_3);
+        assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

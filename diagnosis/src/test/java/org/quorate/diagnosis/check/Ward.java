@@ -46,11 +46,7 @@ import org.quorate.diagnosis.history.LogReading;
 /** The facts of a healthy cluster with two links, which a test makes sick. Node 1 asks. */
 public final class Ward {
     public static final long NOW = 1_800_000_000_000L;
-    static final String CONF_OF_1_TO_3 =
-            "ssh -t root@10.77.0.3 'scp -p root@10.77.0.1:/etc/corosync/corosync.conf /etc/corosync/corosync.conf.new"
-                    + " && mv -b /etc/corosync/corosync.conf.new /etc/corosync/corosync.conf && systemctl restart corosync'";
-    static final String KEY_OF_2_TO_1 = "scp -p root@10.77.0.2:/etc/corosync/authkey /etc/corosync/authkey.new"
-            + " && mv -b /etc/corosync/authkey.new /etc/corosync/authkey && systemctl restart corosync";
+    static final String RESTART = " && systemctl restart corosync";
 
     private static final long LONG_AGO = 86_400_000;
 
@@ -62,6 +58,16 @@ public final class Ward {
     public Ward(int count) {
         ids = LongStream.rangeClosed(1, count).boxed().toList();
         ids.forEach(id -> nodes.put(id, FactsJson.write(healthy(id))));
+    }
+
+    static String confOf1To3(String then) {
+        return "ssh -t root@10.77.0.3 'scp -p root@10.77.0.1:/etc/corosync/corosync.conf /etc/corosync/corosync.conf.new"
+                + " && mv -b /etc/corosync/corosync.conf.new /etc/corosync/corosync.conf" + then + "'";
+    }
+
+    static String keyOf2To1(String then) {
+        return "scp -p root@10.77.0.2:/etc/corosync/authkey /etc/corosync/authkey.new"
+                + " && mv -b /etc/corosync/authkey.new /etc/corosync/authkey" + then;
     }
 
     private static String address(long id, int link) {

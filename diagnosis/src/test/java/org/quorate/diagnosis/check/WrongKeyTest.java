@@ -13,6 +13,6 @@ class WrongKeyTest {
     void theAskerMayBeTheOneThatIsWrong() {
         Finding finding = ward.out(1).set(1, "/conf/key_fingerprint", "ff").first(new WrongKey(), Severity.FAILURE);
         assertThat(finding.headline()).contains("pvhp1 (node 1) has another key than pvhp2");
-        assertThat(finding.command()).isEqualTo(Ward.KEY_OF_2_TO_1);
+        assertThat(finding.command()).isEqualTo(Ward.keyOf2To1(Ward.RESTART));
     }
 }

@@ -9,6 +9,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.check.Ward;
@@ -21,8 +22,7 @@ class ServedSurveyTest {
     @Test
     void whatTheServiceFindsArrivesWhole(@TempDir Path directory) throws IOException {
         Path socket = directory.resolve("s");
-        try (var _ = new SurveyServer(
-                        asksOthers -> _ -> asksOthers ? served : own, org.junit.jupiter.api.Assertions::fail)
+        try (var _ = new SurveyServer(asksOthers -> _ -> asksOthers ? served : own, Assertions::fail)
                 .listen(socket, false)) {
             ServedSurvey survey = new ServedSurvey(socket, true, _ -> own);
             // a server that is slow to greet is rightly passed over

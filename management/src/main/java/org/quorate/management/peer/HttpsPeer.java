@@ -123,7 +123,8 @@ public final class HttpsPeer implements Peer {
 
     private HttpsURLConnection open(String method, String target) throws IOException {
         String address = NameResolver.numeric(host);
-        URI uri = URI.create("https://" + (address.contains(":") ? '[' + address + ']' : address) + ':' + PORT + PREFIX + target);
+        URI uri = URI.create(
+                "https://" + (address.contains(":") ? '[' + address + ']' : address) + ':' + PORT + PREFIX + target);
         HttpsURLConnection connection = (HttpsURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets(fingerprint));
         connection.setHostnameVerifier((_, _) -> true);

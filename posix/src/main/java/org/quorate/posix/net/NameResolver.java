@@ -2,8 +2,8 @@ package org.quorate.posix.net;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static org.quorate.posix.libc.SocketStructures.AF_INET6;
 import static org.quorate.posix.libc.SocketStructures.AF_INET;
+import static org.quorate.posix.libc.SocketStructures.AF_INET6;
 import static org.quorate.posix.libc.SocketStructures.SIN6_ADDRESS;
 import static org.quorate.posix.libc.SocketStructures.SIN6_BYTES;
 import static org.quorate.posix.libc.SocketStructures.SIN6_SCOPE;
@@ -128,7 +128,10 @@ public final class NameResolver {
     public static String numeric(String host) {
         return IpAddress.parse(host) != null
                 ? host
-                : resolve(host, Family.IPV4_FIRST).stream().findFirst().map(IpAddress::toString).orElse(host);
+                : resolve(host, Family.IPV4_FIRST).stream()
+                        .findFirst()
+                        .map(IpAddress::toString)
+                        .orElse(host);
     }
 
     /** The name that getnameinfo(3) has for an address, or its numeric text. */
