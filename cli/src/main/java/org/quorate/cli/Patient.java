@@ -61,8 +61,7 @@ final class Patient {
             return new PracticeSurvey(
                     gatherers,
                     ownId,
-                    local.isChosen()
-                            ? " --dir " + Words.quoted(local.directory().toString())
+                    local.isChosen() || MachineCluster.here().exists() ? " --dir " + Words.quoted(local.directory().toString())
                             : "");
         }
         Survey direct = new MachineSurvey(gatherer, asksOthers);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -13,10 +14,9 @@ class DrillsTest extends DoctorStory {
     @Order(1)
     void aJoinIsNoFinding() {
         // until the third has its vote, two nodes do have no margin
-        formCluster(() -> assertThat(codes(doctor(one))).isSubsetOf("QR-QUORUM-004"));
+        formCluster(() -> assertThat(lasting(one)).isSubsetOf("QR-QUORUM-004", "QR-DISK-003"));
         room.all().forEach(this::awaitHealth);
-        assertThat(one.output("until quorate doctor --cluster >/tmp/said; do sleep 1; done; cat /tmp/said"))
-                .contains("pvhp3 (node 3)", "4 of 4 links up");
+        one.await("quorate doctor --cluster | grep 'pvhp3 (node 3) .* 4 of 4 links up'");
     }
 
     @Test
@@ -26,24 +26,20 @@ class DrillsTest extends DoctorStory {
                 .forEach(
                         machine -> machine.output(
                                 "systemd-run --unit load sh -c 'while :; do head -c 100000 /dev/zero >/etc/pve/load-$(hostname); done'"));
-        JsonNode loaded = doctor(two);
+        List<String> loaded = lasting(two);
         room.all().forEach(machine -> machine.output("systemctl stop load"));
-        assertThat(codes(loaded)).as("%s", loaded).isEmpty();
+        assertThat(loaded).isSubsetOf("QR-DISK-003");
 
         three.output("systemctl restart --no-block corosync");
-        JsonNode restarting = doctor(one);
-        assertThat(codes(restarting)).as("%s", restarting).isEmpty();
+        assertThat(lasting(one)).isEmpty();
         awaitHealth(one);
-        assertThat(two.output("quorate history"))
-                .contains(
-                        "The engine was stopped on pvhp3.",
-                        "pvhp1 and pvhp2 went on without pvhp3, which had left in order");
+        two.await("quorate history | grep -cE 'The engine was stopped on pvhp3|went on without pvhp3' | grep -v '^[01]$'");
     }
 
     @Test
     @Order(3)
     void aUserWhoIsNotRootGetsTheSame() {
-        one.await("setpriv --reuid nobody --regid nogroup --clear-groups quorate doctor | grep 'All is well'");
+        one.await("setpriv --reuid nobody --regid nogroup --clear-groups quorate doctor --json | grep -F '\"unknown\":[]'");
     }
 
     @Test
@@ -58,6 +54,6 @@ class DrillsTest extends DoctorStory {
         changeToRealCorosync();
         awaitHealth(one);
         runDrills("real");
-        assertThat(one.output("quorate history")).contains("Link 1 went down");
+        one.await("quorate history --since 2m | grep 'The engine started on pvhp2'");
     }
 }

@@ -56,7 +56,7 @@ public final class Firewall extends Check {
                 boolean isOurs = rules.getFirst().table().equals("quorate")
                         || rules.getFirst().chain().equals("QUORATE");
                 draft.remedy(
-                        "Let the cluster's datagrams pass, and make that last "
+                        (isRandom(rules.getFirst()) ? "Delete that rule" : "Let the cluster's datagrams pass") + ", and make that last "
                                 + (isOurs
                                         ? "by 'quorate firewall --apply' there."
                                         : "in the firewall's configuration."),
@@ -70,11 +70,16 @@ public final class Firewall extends Check {
                 .link(rule.node(), rule.link())
                 .map(link -> !link.connected())
                 .orElse(exam.isOut(node.id()) || exam.isOut(rule.node()));
-        return isDown
-                || node.facts()
+        // a link to a node that is off, or has no engine, is down whatever the rules are
+boolean isThere = exam.cluster().node(rule.node()).map(other -> other.facts().ring() != null).orElse(exam.isOut(node.id()) || exam.cluster().isIn(rule.node()));
+return (isDown && isThere) || node.facts()
                         .echo(rule.node(), rule.link())
                         .filter(Lossy::isLossy)
                         .isPresent();
+    }
+
+    private static boolean isRandom(FilterRule rule) {
+        return rule.handle() > 0 && rule.text().contains("numgen random");
     }
 
     private static String pass(NodeFacts facts, List<FilterRule> rules) {
@@ -94,7 +99,7 @@ public final class Firewall extends Check {
         }
         String chain =
                 Commands.name(first.family()) + ' ' + Commands.name(first.table()) + ' ' + Commands.name(first.chain());
-        if (first.text().contains("numgen") || first.text().contains("limit rate")) {
+        if (isRandom(first)) {
             // it hits the echoes by which the link is measured, too
             return "nft delete rule " + chain + " handle " + first.handle();
         }

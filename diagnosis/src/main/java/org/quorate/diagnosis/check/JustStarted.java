@@ -33,7 +33,7 @@ public final class JustStarted extends Check {
         for (Node node : exam.nodes()) {
             boolean isYoung = isYoung(node, Program.ENGINE);
             boolean isChanging = isChanging(node, Unit.ENGINE) || (isAlive(node) && hasJustLeft(exam, node.id()));
-            if ((isYoung || isChanging) && !isSettled(exam, node)) {
+            if ((isYoung || isChanging) && !isSettled(exam, node) && !CrashLoop.isIn(node)) {
                 report(exam, node.id());
             } else if (isYoung || isChanging(node, Unit.FILES) || isYoung(node, Program.FILES)) {
                 reportFiles(exam, node);

@@ -15,6 +15,9 @@ import org.quorate.diagnosis.finding.Trouble;
 /** A link carries smaller packets than it claims. */
 public final class NarrowPath extends Check {
 
+    /** Below it an interface loses its IPv6 addresses, and it is more likely that something filters large echoes. */
+    private static final int LEAST_MTU = 1280;
+
     public NarrowPath() {
         super("QR-LINK-004", Stage.NETWORK, "A link carries smaller packets than it claims", """
                 Small packets come back on a link, and those of the interface's MTU do not: a switch or the other
@@ -48,8 +51,7 @@ public final class NarrowPath extends Check {
                 draft.remedy(
                         "Raise the MTU of the switch between them. Or lower that of all nodes, also in their network's configuration.",
                         exam.nodes().stream()
-                                .flatMap(node ->
-                                        setMtu(exam, node, trouble.link(), Integer.toString(Math.max(576, passing))))
+                                .filter(_ -> passing >= LEAST_MTU).flatMap(node -> setMtu(exam, node, trouble.link(), Integer.toString(passing)))
                                 .toArray(String[]::new));
             } else {
                 odd.forEach(each -> draft.because(each.node().name() + " has an MTU of " + each.value() + " there, "

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,8 +29,9 @@ public final class OtherResolution extends Check {
         Set<String> names = new TreeSet<>();
         exam.nodes().forEach(node -> names.addAll(resolved(node).keySet()));
         for (String name : names) {
-            for (Dissent dissent : Dissent.among(exam.nodes(), node -> meaning(node, name))) {
+            for (Dissent dissent : Dissent.among(exam.nodes(), node -> meaning(node, name), address -> !address.matches("nothing|127\\..*|::1"))) {
                 Node node = dissent.node();
+boolean usesIt = exam.isOut(node.id()) || node.facts().links().stream().anyMatch(link -> List.of(link.local(), link.remote()).contains(dissent.value()));
                 exam.reportCause(
                                 node,
                                 "the name " + name + " means " + dissent.value() + " on " + node + ", but "
@@ -37,9 +39,8 @@ public final class OtherResolution extends Check {
                         .because("corosync.conf lists a node by that name, and each machine looks it up for itself")
                         .explains(Subject.conf(node.id()))
                         .remedy(
-                                "Put the right address first in its /etc/hosts, and restart its engine.",
-                                exam.commands().on(node.id(), hostsEdit(name, dissent.modelValue())),
-                                exam.commands().engine("restart", node));
+                                "Put the right address first in its /etc/hosts.",
+ exam.commands().on(node.id(), hostsEdit(name, dissent.modelValue())) + (usesIt ? " && " + exam.commands().engine("restart", node) : ""));
             }
         }
     }

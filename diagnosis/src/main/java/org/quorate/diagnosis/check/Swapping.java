@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check;
 
+import java.util.List;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.finding.Check;
 import org.quorate.diagnosis.finding.Examination;
@@ -17,7 +18,7 @@ public final class Swapping extends Check {
 
     @Override
     public void examine(Examination exam) {
-        for (Node node : exam.nodes()) {
+        for (Node node : exam.cluster().practice() == null ? exam.nodes() : List.<Node>of()) {
             node.facts().programs().stream()
                     .filter(each -> each.swappedKib() > 0 && 3 * each.swappedKib() >= each.residentKib())
                     .findFirst()

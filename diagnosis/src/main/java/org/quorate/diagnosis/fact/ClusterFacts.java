@@ -50,12 +50,15 @@ public record ClusterFacts(
         return answer(id).map(each -> title(id, each.name())).orElse("node " + id);
     }
 
-    /** The ring that counts: one with quorum, else the largest; among equals the asker's. */
+    /** The ring that counts: one with quorum, else that with most votes. Every node that asks finds the same. */
     public Optional<Ring> mainRing() {
         return Stream.concat(Stream.of(own), nodes().stream())
                 .flatMap(node -> Stream.ofNullable(node.facts().ring()))
                 .max(Comparator.comparing(Ring::quorate)
-                        .thenComparingInt(ring -> ring.members().size()));
+.thenComparingLong(ring -> ring.votes() == null ? 0 : ring.votes().total())
+.thenComparingInt(ring -> ring.members().size())
+.thenComparingLong(ring -> ring.votes() == null ? 0 : ring.votes().expected())
+.thenComparingLong(ring -> ring.members().isEmpty() ? 0 : -ring.members().getFirst()));
     }
 
     /** Whether the node is in the {@linkplain #mainRing ring that counts}. */

@@ -46,6 +46,7 @@ public record NodeFacts(
     public static final String CONF = "corosync.conf";
     public static final String PROGRAMS = "processes";
     public static final String HISTORY = "the history";
+    public static final String UNITS = "the services";
     public static final String TREE = "the cluster file system";
 
     /** The reason for what has not answered. */
@@ -91,6 +92,11 @@ public record NodeFacts(
     /** @param name without {@code .service} */
     public Optional<Unit> unit(String name) {
         return units.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** Also if systemd has not answered. */
+    public boolean mayHaveUnit(String name) {
+        return unit(name).isPresent() || unknown.containsKey(UNITS);
     }
 
     /** The links to other nodes; none if the engine does not answer. */

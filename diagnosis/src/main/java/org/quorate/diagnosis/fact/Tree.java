@@ -10,7 +10,7 @@ import java.util.Map;
  * @param guests by each directory below {@code nodes}, how many guests it has
  * @param joining the node that is listed without its votes yet; empty if there is none
  * @param hasJoinJournal whether this node has begun to join, and neither finished nor gone back
- * @param changing whether a {@code pvecm} runs here
+ * @param changing whether {@code pvecm} or the service is at work here
  * @param databaseBytes of config.db; -1 if unknown, as the next
  * @param journalBytes 0 with the original
  */

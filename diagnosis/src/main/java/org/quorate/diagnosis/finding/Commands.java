@@ -55,8 +55,9 @@ public final class Commands {
             return (verb.equals("start") ? "" : "quorate stop " + node.id() + practice + "; ") + "quorate start "
                     + node.id() + practice;
         }
-        if (node.facts().unit(Unit.ENGINE).isEmpty()) {
-            return verb.equals("start") ? "corosync" : "corosync-cfgtool -H; sleep 2; corosync";
+        if (!node.facts().mayHaveUnit(Unit.ENGINE)) {
+String start = "corosync -c " + Words.quoted(absolute(file(node)));
+ return verb.equals("start") ? start : "{ corosync-cfgtool -H; sleep 2; " + start + "; }";
         }
         return "systemctl " + verb + " corosync";
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.quorate.diagnosis.fact.Conf;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Settings;
@@ -19,13 +20,18 @@ import org.quorate.diagnosis.fact.Settings;
 public record Dissent(Node node, String value, Node model, String modelValue) {
     /** @param question empty for a node that cannot tell */
     public static List<Dissent> among(List<Node> nodes, Function<Node, String> question) {
+        return among(nodes, question, _ -> true);
+    }
+
+    /** @param mayBeRight whether an answer can be the model's, however many give it */
+    public static List<Dissent> among(List<Node> nodes, Function<Node, String> question, Predicate<String> mayBeRight) {
         Map<Long, String> answers = new HashMap<>();
         nodes.forEach(node -> answers.put(node.id(), question.apply(node)));
         List<Node> telling = nodes.stream()
                 .filter(node -> !"".equals(answers.get(node.id())))
                 .toList();
         Function<Node, String> answer = node -> Objects.requireNonNull(answers.get(node.id()));
-        Optional<Node> model = telling.stream()
+        Optional<Node> model = telling.stream().filter(node -> mayBeRight.test(answer.apply(node)))
                 .max(Comparator.<Node, Boolean>comparing(node -> node.facts().isQuorate())
                         .thenComparingLong(node -> Collections.frequency(answers.values(), answer.apply(node)))
                         .thenComparingLong(node -> node.facts().written().version())

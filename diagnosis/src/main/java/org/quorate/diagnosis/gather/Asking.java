@@ -28,7 +28,7 @@ import org.quorate.posix.net.NameResolver;
 import org.quorate.posix.process.Accounts;
 
 /**
- * Asks one node for its facts: on port 8006, and else by root's ssh. The node's certificate is not looked at, for what could vouch for it is
+ * Asks one node for its facts: on port 8006, and else by root's ssh. The node's certificate and host key are not looked at, for what could vouch for them is
  * in the file system that may be the trouble; nothing is sent but the question, and the answer is trusted with nothing.
  */
 final class Asking {
@@ -132,7 +132,7 @@ final class Asking {
                 budget,
                 "ssh",
                 "-oBatchMode=yes",
-                "-oConnectTimeout=1",
+                "-oConnectTimeout=1", "-oStrictHostKeyChecking=no", "-oUserKnownHostsFile=/dev/null", "-oForwardAgent=no", "-oLogLevel=ERROR",
                 "-l",
                 "root",
                 "--",

@@ -56,7 +56,7 @@ final class DiskSource {
 
     private long syncMs(Path directory, Budget budget) throws IOException {
         Tried last = tried.get(directory);
-        if (last != null && !last.holds.isOver()) {
+        if (last != null && (!last.holds.isOver() || Tool.isStuckOn(directory.resolve(".doctor").toString()))) {
             return last.syncMs;
         }
         Path probe = directory.resolve(".doctor");
@@ -70,8 +70,7 @@ final class DiskSource {
         } catch (Budget.Late hangs) {
             long writtenMs = probe.toFile().lastModified();
             syncMs = writtenMs < beganMs - QUICK_MS ? -1 : System.currentTimeMillis() - writtenMs;
-            // a process that waits for a disk cannot be ended, and they are not to pile up
-            tried.put(directory, new Tried(syncMs, Budget.of(PAUSE)));
+            tried.put(directory, new Tried(syncMs, Budget.of(Duration.ZERO)));
         }
         return syncMs;
     }

@@ -71,7 +71,7 @@ public final class Gatherer {
                 sources.ask("the engine's clients", () -> Engine.ask(site, whole, CounterSource::deafClients));
         var askedConf = sources.ask(NodeFacts.CONF, () -> ConfSource.read(site));
         var askedTree = sources.ask(NodeFacts.TREE, () -> TreeSource.read(site, whole));
-        var askedUnits = sources.ask("the services", () -> isMachine ? UnitSource.read(whole) : List.<Unit>of());
+        var askedUnits = sources.ask(NodeFacts.UNITS, () -> isMachine ? UnitSource.read(whole) : List.<Unit>of());
         var askedAdapters = sources.ask("the interfaces", () -> isMachine ? AdapterSource.read() : List.<Adapter>of());
         var askedPrograms = sources.ask(NodeFacts.PROGRAMS, () -> ProgramSource.read(site));
 
@@ -93,6 +93,9 @@ public final class Gatherer {
                 () -> diskSource.read(List.of(site.stateDirectory(written), site.filesDirectory()), whole));
 
         Optional<RingSource.Reading> running = askedRing.or(Optional.empty(), first);
+        if (running.isEmpty() && programs.stream().anyMatch(each -> each.name().equals(Program.ENGINE))) {
+            sources.note(NodeFacts.RING, "its process runs, and takes no client");
+        }
         Ring ring = running.map(RingSource.Reading::ring).orElse(null);
         List<Echo> echoes = askedEchoes.or(List.of(), first);
         List<Adapter> plain = askedAdapters.or(List.of(), first);

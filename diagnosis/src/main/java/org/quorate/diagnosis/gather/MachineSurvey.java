@@ -51,7 +51,7 @@ public final class MachineSurvey implements Survey {
         List<Answer> answers = new ArrayList<>(List.of(new Answer(own.id(), own.name(), facts, "", "", 0)));
         for (Settings.Listed node : listed) {
             if (node.id() != own.id()) {
-                answers.add(await(node, asked.get(node.id()), budget));
+                answers.add(unlessForeign(await(node, asked.get(node.id()), budget), own));
             }
         }
         return new ClusterFacts(own, answers, null);
@@ -124,6 +124,16 @@ public final class MachineSurvey implements Survey {
                 .findFirst()
                 .map(node -> new Node(node.id(), node.name(), facts))
                 .orElse(new Node(facts.nodeId(), facts.host(), facts));
+    }
+
+    /** A machine that has been given to another cluster is no model for this one. */
+    private static Answer unlessForeign(Answer answer, Node own) {
+        Settings theirs = answer.facts() == null ? Settings.NONE : answer.facts().written();
+        String name = theirs.text("totem.cluster_name");
+        boolean isForeign = !theirs.nodes().isEmpty()
+                && !name.equals(own.facts().settings().text("totem.cluster_name"))
+                && theirs.nodes().stream().noneMatch(node -> node.name().equals(own.name()));
+        return isForeign ? new Answer(answer.id(), answer.name(), null, answer.address(), "it belongs to the cluster '" + name + '\'', 0) : answer;
     }
 
     private static Answer await(Settings.Listed node, @Nullable Future<Answer> asked, Budget budget) {

@@ -51,6 +51,11 @@ final class Sources {
         return new Asked<>(what, answer);
     }
 
+    /** Unless there is a reason already. */
+    void note(String what, String reason) {
+        unknown.putIfAbsent(what, reason);
+    }
+
     /** What has stayed unknown since the last call. */
     Map<String, String> takeUnknown() {
         Map<String, String> all = new TreeMap<>(unknown);

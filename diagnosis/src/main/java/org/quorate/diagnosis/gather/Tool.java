@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.quorate.posix.process.Subprocess;
@@ -17,6 +19,9 @@ final class Tool {
     static final int MAX_OUTPUT_BYTES = 16 << 20;
 
     private static final List<String> DIRECTORIES = List.of("/usr/sbin", "/usr/bin", "/sbin", "/bin");
+
+    /** The children of programs that were ended, by the last argument. */
+    private static final Map<String, List<ProcessHandle>> GIVEN_UP = new ConcurrentHashMap<>();
 
     private Tool() {}
 
@@ -29,6 +34,17 @@ final class Tool {
                 .map(directory -> Path.of(directory, name))
                 .filter(Files::isExecutable)
                 .findFirst();
+    }
+
+    /** Whether one that was given up with this argument still waits in the kernel. Another would only wait beside it. */
+    static boolean isStuckOn(String argument) {
+        GIVEN_UP.values().removeIf(processes -> processes.stream().noneMatch(Tool::waitsInKernel));
+        return GIVEN_UP.containsKey(argument);
+    }
+
+    /** Not one that is dead, and has not been fetched by its parent. */
+    private static boolean waitsInKernel(ProcessHandle process) {
+        return process.isAlive() && KernelFiles.text(Path.of("/proc/" + process.pid() + "/stat")).matches("(?s).*\\) [DS] .*");
     }
 
     /** @throws IOException if it fails, with its last words; {@link Budget.Late} if it has to be ended */
@@ -56,6 +72,7 @@ final class Tool {
                 List<ProcessHandle> children = process.descendants().toList();
                 process.toHandle().destroyForcibly();
                 children.forEach(ProcessHandle::destroyForcibly);
+                GIVEN_UP.put(builder.command().getLast(), children);
             }
         }
     }

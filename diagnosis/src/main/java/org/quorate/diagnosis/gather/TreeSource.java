@@ -35,6 +35,9 @@ final class TreeSource {
                     ? Optional.of(closed(site, Tree.State.NOT_MOUNTED))
                     : Optional.empty();
         }
+        if (Tool.isStuckOn(site.mount().toString())) {
+            return Optional.of(closed(site, Tree.State.SILENT));
+        }
         try {
             String told = Tool.output(
                     budget.less(100), "sh", "-c", SCRIPT, site.mount().toString());
@@ -94,9 +97,19 @@ final class TreeSource {
                 guests,
                 joining,
                 Files.exists(directory.resolve("join.json")),
-                site.practice() == null && ProgramSource.runs("pvecm"),
+                site.practice() == null && isChanging(),
                 isReadable ? site.database().toFile().length() : -1,
                 isReadable ? journalBytes(directory) : -1);
+    }
+
+    /** A command or the service has the machine's lock. It is not opened: closing it would end this process's own hold. */
+    private static boolean isChanging() {
+        try {
+            String inode = ":" + Files.getAttribute(Path.of("/run/lock/pvecm.lock"), "unix:ino") + ' ';
+            return KernelFiles.text(Path.of("/proc/locks")).contains(inode) || ProgramSource.runs("pvecm");
+        } catch (IOException noLock) {
+            return ProgramSource.runs("pvecm");
+        }
     }
 
     private static long journalBytes(Path directory) {

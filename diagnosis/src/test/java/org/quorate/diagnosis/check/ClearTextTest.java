@@ -13,6 +13,6 @@ class ClearTextTest {
     void noHash() {
         Finding finding = ward.confAll("totem.crypto_hash", "none").first(new ClearText(), Severity.WARNING);
         assertThat(finding.headline()).contains("neither encrypted");
-        assertThat(finding.command()).isEqualTo("corosync-keygen");
+        assertThat(finding.command()).isEmpty();
     }
 }

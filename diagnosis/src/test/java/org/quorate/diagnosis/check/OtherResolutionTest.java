@@ -9,6 +9,12 @@ import org.quorate.diagnosis.finding.Severity;
 class OtherResolutionTest {
     private final Ward ward = new Ward(3);
 
+@Test
+void thoseThatDoNotKnowTheNameAreNeverRight() {
+ward.all("/conf/resolved/pvhp1", "").set(1, "/conf/resolved/pvhp1", "10.77.0.1");
+assertThat(ward.report().findings()).extracting(Finding::node).containsExactly(2L, 3L);
+}
+
     @Test
     void anInstallersLoopbackAddress() {
         Finding finding = ward.all("/conf/resolved/pvhp1", "10.77.0.1")
@@ -17,6 +23,6 @@ class OtherResolutionTest {
         assertThat(finding.headline()).contains("pvhp1 means 127.0.1.1 on pvhp1 (node 1), but 10.77.0.1");
         assertThat(finding.command())
                 .isEqualTo(
-                        "sed -i.old -E -e 's/\\spvhp1(\\s|$)/ /' -e '1i 10.77.0.1 pvhp1' /etc/hosts && systemctl restart corosync");
+                        "sed -i.old -E -e 's/\\spvhp1(\\s|$)/ /' -e '1i 10.77.0.1 pvhp1' /etc/hosts");
     }
 }

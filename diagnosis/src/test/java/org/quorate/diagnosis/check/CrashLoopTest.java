@@ -1,0 +1,23 @@
+package org.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.finding.Severity;
+
+class CrashLoopTest {
+    private final Ward ward = new Ward(3).out(3).set(3, "/programs/0/age_ms", 3000);
+
+    @Test
+    void anEngineThatIsAlwaysYoungIsNoTransition() {
+        List.of(23_000, 13_000, 3000).forEach(ago -> ward.log(3, ago, "Corosync Cluster Engine 3.1.7 starting up"));
+        assertThat(ward.first(new CrashLoop(), Severity.FAILURE).headline()).contains("pvhp3 (node 3) ends again and again");
+    }
+
+    @Test
+    void restartsInOrderAreNone() {
+        List.of(23_000, 13_000, 3000).forEach(ago -> ward.log(3, ago + 500, "Corosync Cluster Engine exiting normally").log(3, ago, "Corosync Cluster Engine 3.1.7 starting up"));
+        assertThat(ward.report().findings()).isEmpty();
+    }
+}
