@@ -61,7 +61,8 @@ final class Patient {
             return new PracticeSurvey(
                     gatherers,
                     ownId,
-                    local.isChosen() || MachineCluster.here().exists() ? " --dir " + Words.quoted(local.directory().toString())
+                    local.isChosen() || MachineCluster.here().exists()
+                            ? " --dir " + Words.quoted(local.directory().toString())
                             : "");
         }
         Survey direct = new MachineSurvey(gatherer, asksOthers);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +91,7 @@ class ApplicationBuildTest {
     }
 
     @Test
+    @Tag("soak")
     void applicationsBuildWithACloneAndFromWhatIsInstalled() throws Exception {
         assumeTrue(Files.exists(SOURCES.resolve(".git")), "these sources are no clone");
         for (String program : List.of("mvn", "git")) {

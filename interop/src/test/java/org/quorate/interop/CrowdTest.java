@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients by the thousand leave nothing behind at a node of ours, whichever way they go. */
@@ -18,6 +19,7 @@ class CrowdTest extends InteropTest {
     private static final double GROWTH_MIB = 64;
 
     @Test
+    @Tag("soak")
     void clientsThatComeAndGoLeaveNothing() {
         try (Cluster cluster = Cluster.of("many-clients", RingSettings.quick(), QUORATE)) {
             cluster.form();

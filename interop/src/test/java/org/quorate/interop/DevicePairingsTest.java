@@ -67,6 +67,7 @@ class DevicePairingsTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void aSecondServerTakesOverAndHeuristicsDecide(@TempDir Path work) throws IOException {
         int machine = Qnetd.MACHINE + 1;
         Files.createFile(work.resolve("2"));

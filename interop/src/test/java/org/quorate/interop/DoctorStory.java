@@ -37,8 +37,9 @@ abstract class DoctorStory extends MachineStory {
             // as for an operator who has been on each node before
             machine.output(
                     "echo StrictHostKeyChecking accept-new >/etc/ssh/ssh_config.d/drills.conf; dpkg-deb -x /var/cache/apt/archives/corosync_*.deb /opt/real");
-// it would end a paused engine before a slow drill does
-machine.output("mkdir -p /run/systemd/system/corosync.service.d; printf '[Service]\\nWatchdogSec=0\\n' >/run/systemd/system/corosync.service.d/drills.conf; systemctl daemon-reload");
+            // it would end a paused engine before a slow drill does
+            machine.output(
+                    "mkdir -p /run/systemd/system/corosync.service.d; printf '[Service]\\nWatchdogSec=0\\n' >/run/systemd/system/corosync.service.d/drills.conf; systemctl daemon-reload");
         });
         one.output("pvecm create drills" + links(one));
         two.output(add(two));
@@ -97,7 +98,9 @@ machine.output("mkdir -p /run/systemd/system/corosync.service.d; printf '[Servic
     /** What it finds twice in a row. The machine under the test may truly hold a disk or a process up for a moment. */
     List<String> lasting(BootedMachine machine) {
         List<String> first = codes(doctor(machine));
-        return first.isEmpty() ? first : codes(doctor(machine)).stream().filter(first::contains).toList();
+        return first.isEmpty()
+                ? first
+                : codes(doctor(machine)).stream().filter(first::contains).toList();
     }
 
     /** Else a remedy may lack the node to copy from. */

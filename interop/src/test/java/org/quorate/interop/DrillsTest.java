@@ -2,7 +2,6 @@ package org.quorate.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
@@ -33,13 +32,15 @@ class DrillsTest extends DoctorStory {
         three.output("systemctl restart --no-block corosync");
         assertThat(lasting(one)).isEmpty();
         awaitHealth(one);
-        two.await("quorate history | grep -cE 'The engine was stopped on pvhp3|went on without pvhp3' | grep -v '^[01]$'");
+        two.await(
+                "quorate history | grep -cE 'The engine was stopped on pvhp3|went on without pvhp3' | grep -v '^[01]$'");
     }
 
     @Test
     @Order(3)
     void aUserWhoIsNotRootGetsTheSame() {
-        one.await("setpriv --reuid nobody --regid nogroup --clear-groups quorate doctor --json | grep -F '\"unknown\":[]'");
+        one.await(
+                "setpriv --reuid nobody --regid nogroup --clear-groups quorate doctor --json | grep -F '\"unknown\":[]'");
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.quorate.interop.Kind.REAL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.client.FencingToken;
@@ -17,6 +18,7 @@ class ExamplesTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
 
     @Test
+    @Tag("soak")
     void theCounterIsTheSameEverywhereAndCountsWithQuorumOnly() {
         try (Cluster cluster = Cluster.of("example-counter", RingSettings.quick(), QUORATE, REAL, QUORATE)) {
             cluster.form();

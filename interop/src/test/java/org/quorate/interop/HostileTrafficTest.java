@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What does not belong to the ring is refused, and harms nobody. */
@@ -106,6 +107,7 @@ class HostileTrafficTest extends InteropTest {
      * a recovery hands forged messages on to all members, as the protocol demands, and corosync may end over one.
      */
     @Test
+    @Tag("soak")
     void garbageDoesNotEndANodeWithoutCrypto() {
         try (Cluster cluster = Cluster.of("garbage-clear", RingSettings.quick(), QUORATE, QUORATE, QUORATE)) {
             formAndCapture(cluster, RingSettings.quick(), false);

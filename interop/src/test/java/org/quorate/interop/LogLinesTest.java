@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.interop.LogStory.Chapter;
 
@@ -70,6 +71,7 @@ class LogLinesTest extends InteropTest {
     private static final Pattern OF_HOST = Pattern.compile("host: host: (\\d+) .*");
 
     @Test
+    @Tag("soak")
     void bothKindsTellTheSameStoryInTheSameWords() {
         try (LogStory real = new LogStory(REAL);
                 LogStory ours = new LogStory(QUORATE)) {

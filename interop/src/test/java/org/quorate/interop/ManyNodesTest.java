@@ -16,7 +16,7 @@ class ManyNodesTest extends InteropTest {
     private static final double RESIDENT_LIMIT_MEBIBYTES = 120;
     private static final int FLOOD_MILLIS = 6000;
     /** The clear text of this ring, and what may truly be wrong with the machine under it: its disk, governor and stalls. */
- private static final String NOT_OF_THE_RING = "QR-(CONF-013|DISK-...|NODE-00[69])";
+    private static final String NOT_OF_THE_RING = "QR-(CONF-013|DISK-...|NODE-00[69])";
 
     @Test
     void eightNodesStayOneRing() {
@@ -68,7 +68,9 @@ class ManyNodesTest extends InteropTest {
 
     private static void assertNoFinding(JsonNode report) {
         assertThat(report.path("status").asText()).isNotEmpty();
-        assertThat(report.path("findings").findValuesAsText("code")).as("%s", report).allMatch(code -> code.matches(NOT_OF_THE_RING));
+        assertThat(report.path("findings").findValuesAsText("code"))
+                .as("%s", report)
+                .allMatch(code -> code.matches(NOT_OF_THE_RING));
     }
 
     private static JsonNode doctor(ClusterNode node) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** corosync-notifyd tells of the same events whichever daemon it watches. */
@@ -17,6 +18,7 @@ class NotifydTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
     @Test
+    @Tag("soak")
     void theSameEventsAreTold() {
         List<String> real = events(REAL);
         List<String> ours = events(QUORATE);

@@ -59,6 +59,7 @@ class OrderedDeliveryTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void orderIsOneAtFivePercentLoss() {
         RingSettings settings = RingSettings.defaults().with("netmtu", "1400").withCrypto("nss", "aes256", "sha256");
         try (Cluster cluster = Cluster.of("order-loss-5", settings, REAL, QUORATE, REAL)) {

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The harness itself, on the oracle alone: what it observes here is the reference for mixed rings. */
 class RealRingTest extends InteropTest {
 
     @Test
+    @Tag("soak")
     void threeRealNodesFormARing() {
         try (Cluster cluster = Cluster.of("real-ring", RingSettings.quick(), Kind.REAL, Kind.REAL, Kind.REAL)) {
             Duration formed = cluster.form();

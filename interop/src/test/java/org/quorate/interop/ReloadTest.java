@@ -6,6 +6,7 @@ import static org.quorate.interop.Kind.REAL;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code corosync-cfgtool -R} in a ring of both kinds: whichever node is asked, all reload, and the ring stays. */
@@ -95,6 +96,7 @@ class ReloadTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void cryptoIsSwitchedOnAndItsKeyChangedUnderTraffic() {
         RingSettings clear = RING.withDebug();
         RingSettings encrypted = clear.withCrypto("nss", "aes256", "sha256");

@@ -6,6 +6,7 @@ import static org.quorate.interop.Kind.REAL;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two links between nodes of both kinds: one may fail or change its MTU, and nothing but the traffic's path changes. */
@@ -15,6 +16,7 @@ class TwoLinksTest extends InteropTest {
     private static final Duration HEARTBEATS_SETTLE = Duration.ofSeconds(10);
 
     @Test
+    @Tag("soak")
     void cuttingALinkMovesTheTrafficOnly() {
         // Link 1 is preferred: with the default policy, passive, the higher priority carries everything.
         RingSettings settings = RingSettings.defaults()

@@ -22,8 +22,11 @@ public final class ClearText extends Check {
         if (settings.nodes().size() > 1 && !settings.isEncrypted() && !exam.hasFailure()) {
             exam.report(Severity.WARNING, 0, "the ring is neither encrypted nor authenticated")
                     .because("totem.crypto_hash is none")
-                    .remedy("Make a key by corosync-keygen, and copy it to all nodes. Then set 'secauth: on' in the section totem"
-+ (settings.text("totem.transport").equals("knet") ? "." : " and 'transport: knet', and restart all engines together."));
+                    .remedy(
+                            "Make a key by corosync-keygen, and copy it to all nodes. Then set 'secauth: on' in the section totem"
+                                    + (settings.text("totem.transport").equals("knet")
+                                            ? "."
+                                            : " and 'transport: knet', and restart all engines together."));
         }
     }
 }

@@ -12,8 +12,8 @@ import org.quorate.diagnosis.finding.Subject;
 
 /** An engine ends again and again. */
 public final class CrashLoop extends Check {
-private static final Duration LATELY = Duration.ofMinutes(2);
-private static final int OFTEN = 3;
+    private static final Duration LATELY = Duration.ofMinutes(2);
+    private static final int OFTEN = 3;
 
     public CrashLoop() {
         super("QR-SVC-004", Stage.SERVICE, "An engine ends again and again", """
@@ -24,19 +24,30 @@ private static final int OFTEN = 3;
 
     @Override
     public void examine(Examination exam) {
-for (Node node : exam.nodes()) {
-    if (isIn(node)) {
-        Draft draft = exam.report(Severity.FAILURE, node.id(), "the engine of " + node + " ends again and again")
-                .because("it has started " + node.facts().recent(Event.Kind.STARTED, LATELY).size() + " times in two minutes")
-                .explains(Subject.node(node.id()));
-        node.facts().recent(Event.Kind.PROBLEM, LATELY).stream().reduce((_, later) -> later).ifPresent(last -> draft.because("its last complaint: " + last.text()));
-        draft.remedy("Find out why it ends.", exam.cluster().practice() != null ? exam.commands().quorate("logs " + node.id()) : exam.commands().on(node.id(), "journalctl -u corosync -n 100 --no-pager"));
-    }
-}
+        for (Node node : exam.nodes()) {
+            if (isIn(node)) {
+                Draft draft = exam.report(
+                                Severity.FAILURE, node.id(), "the engine of " + node + " ends again and again")
+                        .because("it has started "
+                                + node.facts()
+                                        .recent(Event.Kind.STARTED, LATELY)
+                                        .size() + " times in two minutes")
+                        .explains(Subject.node(node.id()));
+                node.facts().recent(Event.Kind.PROBLEM, LATELY).stream()
+                        .reduce((_, later) -> later)
+                        .ifPresent(last -> draft.because("its last complaint: " + last.text()));
+                draft.remedy(
+                        "Find out why it ends.",
+                        exam.cluster().practice() != null
+                                ? exam.commands().quorate("logs " + node.id())
+                                : exam.commands().on(node.id(), "journalctl -u corosync -n 100 --no-pager"));
+            }
+        }
     }
 
-static boolean isIn(Node node) {
-    return node.facts().recent(Event.Kind.STARTED, LATELY).size() - node.facts().recent(Event.Kind.STOPPED, LATELY).size() >= OFTEN;
-}
-
+    static boolean isIn(Node node) {
+        return node.facts().recent(Event.Kind.STARTED, LATELY).size()
+                        - node.facts().recent(Event.Kind.STOPPED, LATELY).size()
+                >= OFTEN;
+    }
 }

@@ -28,7 +28,8 @@ public final class EngineStopped extends Check {
             NodeFacts facts = node.facts();
             boolean isGone = facts.ring() == null
                     && facts.program(Program.ENGINE).isEmpty()
-                    && !facts.unknown().containsKey(NodeFacts.PROGRAMS) && !facts.unknown().containsKey(NodeFacts.RING);
+                    && !facts.unknown().containsKey(NodeFacts.PROGRAMS)
+                    && !facts.unknown().containsKey(NodeFacts.RING);
             if (isGone && facts.conf() != null && !exam.isExplained(Subject.node(node.id()))) {
                 Draft draft = exam.report(Severity.FAILURE, node.id(), "the engine of " + node + " does not run")
                         .explains(Subject.node(node.id()));

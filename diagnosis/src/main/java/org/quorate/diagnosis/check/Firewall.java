@@ -56,7 +56,8 @@ public final class Firewall extends Check {
                 boolean isOurs = rules.getFirst().table().equals("quorate")
                         || rules.getFirst().chain().equals("QUORATE");
                 draft.remedy(
-                        (isRandom(rules.getFirst()) ? "Delete that rule" : "Let the cluster's datagrams pass") + ", and make that last "
+                        (isRandom(rules.getFirst()) ? "Delete that rule" : "Let the cluster's datagrams pass")
+                                + ", and make that last "
                                 + (isOurs
                                         ? "by 'quorate firewall --apply' there."
                                         : "in the firewall's configuration."),
@@ -71,8 +72,12 @@ public final class Firewall extends Check {
                 .map(link -> !link.connected())
                 .orElse(exam.isOut(node.id()) || exam.isOut(rule.node()));
         // a link to a node that is off, or has no engine, is down whatever the rules are
-boolean isThere = exam.cluster().node(rule.node()).map(other -> other.facts().ring() != null).orElse(exam.isOut(node.id()) || exam.cluster().isIn(rule.node()));
-return (isDown && isThere) || node.facts()
+        boolean isThere = exam.cluster()
+                .node(rule.node())
+                .map(other -> other.facts().ring() != null)
+                .orElse(exam.isOut(node.id()) || exam.cluster().isIn(rule.node()));
+        return (isDown && isThere)
+                || node.facts()
                         .echo(rule.node(), rule.link())
                         .filter(Lossy::isLossy)
                         .isPresent();

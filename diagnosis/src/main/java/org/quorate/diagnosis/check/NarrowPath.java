@@ -51,7 +51,8 @@ public final class NarrowPath extends Check {
                 draft.remedy(
                         "Raise the MTU of the switch between them. Or lower that of all nodes, also in their network's configuration.",
                         exam.nodes().stream()
-                                .filter(_ -> passing >= LEAST_MTU).flatMap(node -> setMtu(exam, node, trouble.link(), Integer.toString(passing)))
+                                .filter(_ -> passing >= LEAST_MTU)
+                                .flatMap(node -> setMtu(exam, node, trouble.link(), Integer.toString(passing)))
                                 .toArray(String[]::new));
             } else {
                 odd.forEach(each -> draft.because(each.node().name() + " has an MTU of " + each.value() + " there, "

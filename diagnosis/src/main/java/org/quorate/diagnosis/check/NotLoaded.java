@@ -34,17 +34,23 @@ public final class NotLoaded extends Check {
             }
             List<String> keys = written.differences(ring.settings());
             if (!keys.isEmpty()) {
-                Draft draft = exam.reportCause(node, "the engine of " + node + " does not run with what its corosync.conf says")
+                Draft draft = exam.reportCause(
+                                node, "the engine of " + node + " does not run with what its corosync.conf says")
                         .because("the file has " + written.quote(keys) + ", the engine "
                                 + ring.settings().quote(keys))
                         .explains(Subject.conf(node.id()));
-if (exam.isOut(node.id())) {
-draft.remedy("If the file is right, have it read.", exam.commands().engine("restart", node));
-} else if (keys.stream().anyMatch(FIXED.asMatchPredicate())) {
-draft.remedy("That takes a restart of all engines together, for the first would be alone. Stop HA before.");
-} else {
-draft.remedy("If the file is right, have it read.", exam.commands().on(node.id(), exam.commands().quorate("cfgtool -R")));
-}
+                if (exam.isOut(node.id())) {
+                    draft.remedy(
+                            "If the file is right, have it read.",
+                            exam.commands().engine("restart", node));
+                } else if (keys.stream().anyMatch(FIXED.asMatchPredicate())) {
+                    draft.remedy(
+                            "That takes a restart of all engines together, for the first would be alone. Stop HA before.");
+                } else {
+                    draft.remedy(
+                            "If the file is right, have it read.",
+                            exam.commands().on(node.id(), exam.commands().quorate("cfgtool -R")));
+                }
             }
         }
     }

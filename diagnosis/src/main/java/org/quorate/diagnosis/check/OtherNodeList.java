@@ -26,14 +26,15 @@ public final class OtherNodeList extends Check {
     @Override
     public void examine(Examination exam) {
         for (Dissent whole : Dissent.aboutConf(exam, conf -> entries(conf).toString())) {
-            if (whole.model().facts().written().nodes().stream().noneMatch(each -> each.name().equals(whole.node().name()))) {
-exam.reportCause(whole.node(), whole.node() + " is not in the node list of " + whole.model())
-.because("it was removed, or its join has not reached the others")
-.explains(Subject.conf(whole.node().id()))
-.remedy("If it was removed, make it a machine on its own by 'pvecm leave' there.");
-continue;
-}
-Set<String> own = entries(whole.node().facts().written());
+            if (whole.model().facts().written().nodes().stream()
+                    .noneMatch(each -> each.name().equals(whole.node().name()))) {
+                exam.reportCause(whole.node(), whole.node() + " is not in the node list of " + whole.model())
+                        .because("it was removed, or its join has not reached the others")
+                        .explains(Subject.conf(whole.node().id()))
+                        .remedy("If it was removed, make it a machine on its own by 'pvecm leave' there.");
+                continue;
+            }
+            Set<String> own = entries(whole.node().facts().written());
             Set<String> model = entries(whole.model().facts().written());
             Draft draft = new Dissent(whole.node(), only(own, model), whole.model(), only(model, own))
                     .blameConf(exam, "node list");

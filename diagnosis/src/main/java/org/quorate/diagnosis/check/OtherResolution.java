@@ -29,9 +29,13 @@ public final class OtherResolution extends Check {
         Set<String> names = new TreeSet<>();
         exam.nodes().forEach(node -> names.addAll(resolved(node).keySet()));
         for (String name : names) {
-            for (Dissent dissent : Dissent.among(exam.nodes(), node -> meaning(node, name), address -> !address.matches("nothing|127\\..*|::1"))) {
+            for (Dissent dissent : Dissent.among(
+                    exam.nodes(), node -> meaning(node, name), address -> !address.matches("nothing|127\\..*|::1"))) {
                 Node node = dissent.node();
-boolean usesIt = exam.isOut(node.id()) || node.facts().links().stream().anyMatch(link -> List.of(link.local(), link.remote()).contains(dissent.value()));
+                boolean usesIt = exam.isOut(node.id())
+                        || node.facts().links().stream()
+                                .anyMatch(link ->
+                                        List.of(link.local(), link.remote()).contains(dissent.value()));
                 exam.reportCause(
                                 node,
                                 "the name " + name + " means " + dissent.value() + " on " + node + ", but "
@@ -40,7 +44,8 @@ boolean usesIt = exam.isOut(node.id()) || node.facts().links().stream().anyMatch
                         .explains(Subject.conf(node.id()))
                         .remedy(
                                 "Put the right address first in its /etc/hosts.",
- exam.commands().on(node.id(), hostsEdit(name, dissent.modelValue())) + (usesIt ? " && " + exam.commands().engine("restart", node) : ""));
+                                exam.commands().on(node.id(), hostsEdit(name, dissent.modelValue()))
+                                        + (usesIt ? " && " + exam.commands().engine("restart", node) : ""));
             }
         }
     }

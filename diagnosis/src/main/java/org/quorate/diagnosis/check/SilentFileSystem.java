@@ -48,7 +48,9 @@ public final class SilentFileSystem extends Check {
                 report(exam, node, tree.mount() + " does not answer there")
                         .remedy(
                                 "If that lasts, and its disk is sound, restart it.",
-                                exam.cluster().practice() != null ? exam.commands().engine("restart", node) : exam.commands().on(node.id(), "systemctl restart pve-cluster"));
+                                exam.cluster().practice() != null
+                                        ? exam.commands().engine("restart", node)
+                                        : exam.commands().on(node.id(), "systemctl restart pve-cluster"));
             }
         }
     }

@@ -67,7 +67,14 @@ public final class StoppedServices extends Check {
         Stream<String> start = down.stream().map(unit -> "systemctl start " + Commands.name(unit.name()));
         String all =
                 Stream.of(unmask, reset, start).flatMap(commands -> commands).collect(Collectors.joining(" && "));
-        return exam.commands().on(node.id(), !all.isEmpty() ? all : node.facts().mayHaveUnit(wanted) ? "systemctl start " + Commands.name(wanted) : "pmxcfs");
+        return exam.commands()
+                .on(
+                        node.id(),
+                        !all.isEmpty()
+                                ? all
+                                : node.facts().mayHaveUnit(wanted)
+                                        ? "systemctl start " + Commands.name(wanted)
+                                        : "pmxcfs");
     }
 
     private static boolean isNeeded(Node node, Unit unit) {

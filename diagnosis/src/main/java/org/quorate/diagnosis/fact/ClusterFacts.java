@@ -55,10 +55,13 @@ public record ClusterFacts(
         return Stream.concat(Stream.of(own), nodes().stream())
                 .flatMap(node -> Stream.ofNullable(node.facts().ring()))
                 .max(Comparator.comparing(Ring::quorate)
-.thenComparingLong(ring -> ring.votes() == null ? 0 : ring.votes().total())
-.thenComparingInt(ring -> ring.members().size())
-.thenComparingLong(ring -> ring.votes() == null ? 0 : ring.votes().expected())
-.thenComparingLong(ring -> ring.members().isEmpty() ? 0 : -ring.members().getFirst()));
+                        .thenComparingLong(
+                                ring -> ring.votes() == null ? 0 : ring.votes().total())
+                        .thenComparingInt(ring -> ring.members().size())
+                        .thenComparingLong(
+                                ring -> ring.votes() == null ? 0 : ring.votes().expected())
+                        .thenComparingLong(ring ->
+                                ring.members().isEmpty() ? 0 : -ring.members().getFirst()));
     }
 
     /** Whether the node is in the {@linkplain #mainRing ring that counts}. */

@@ -56,8 +56,8 @@ public final class Commands {
                     + node.id() + practice;
         }
         if (!node.facts().mayHaveUnit(Unit.ENGINE)) {
-String start = "corosync -c " + Words.quoted(absolute(file(node)));
- return verb.equals("start") ? start : "{ corosync-cfgtool -H; sleep 2; " + start + "; }";
+            String start = "corosync -c " + Words.quoted(absolute(file(node)));
+            return verb.equals("start") ? start : "{ corosync-cfgtool -H; sleep 2; " + start + "; }";
         }
         return "systemctl " + verb + " corosync";
     }

@@ -31,7 +31,8 @@ public record Dissent(Node node, String value, Node model, String modelValue) {
                 .filter(node -> !"".equals(answers.get(node.id())))
                 .toList();
         Function<Node, String> answer = node -> Objects.requireNonNull(answers.get(node.id()));
-        Optional<Node> model = telling.stream().filter(node -> mayBeRight.test(answer.apply(node)))
+        Optional<Node> model = telling.stream()
+                .filter(node -> mayBeRight.test(answer.apply(node)))
                 .max(Comparator.<Node, Boolean>comparing(node -> node.facts().isQuorate())
                         .thenComparingLong(node -> Collections.frequency(answers.values(), answer.apply(node)))
                         .thenComparingLong(node -> node.facts().written().version())

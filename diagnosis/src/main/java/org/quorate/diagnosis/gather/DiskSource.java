@@ -56,7 +56,9 @@ final class DiskSource {
 
     private long syncMs(Path directory, Budget budget) throws IOException {
         Tried last = tried.get(directory);
-        if (last != null && (!last.holds.isOver() || Tool.isStuckOn(directory.resolve(".doctor").toString()))) {
+        if (last != null
+                && (!last.holds.isOver()
+                        || Tool.isStuckOn(directory.resolve(".doctor").toString()))) {
             return last.syncMs;
         }
         Path probe = directory.resolve(".doctor");

@@ -128,12 +128,21 @@ public final class MachineSurvey implements Survey {
 
     /** A machine that has been given to another cluster is no model for this one. */
     private static Answer unlessForeign(Answer answer, Node own) {
-        Settings theirs = answer.facts() == null ? Settings.NONE : answer.facts().written();
+        Settings theirs =
+                answer.facts() == null ? Settings.NONE : answer.facts().written();
         String name = theirs.text("totem.cluster_name");
         boolean isForeign = !theirs.nodes().isEmpty()
                 && !name.equals(own.facts().settings().text("totem.cluster_name"))
                 && theirs.nodes().stream().noneMatch(node -> node.name().equals(own.name()));
-        return isForeign ? new Answer(answer.id(), answer.name(), null, answer.address(), "it belongs to the cluster '" + name + '\'', 0) : answer;
+        return isForeign
+                ? new Answer(
+                        answer.id(),
+                        answer.name(),
+                        null,
+                        answer.address(),
+                        "it belongs to the cluster '" + name + '\'',
+                        0)
+                : answer;
     }
 
     private static Answer await(Settings.Listed node, @Nullable Future<Answer> asked, Budget budget) {

@@ -44,7 +44,8 @@ final class Tool {
 
     /** Not one that is dead, and has not been fetched by its parent. */
     private static boolean waitsInKernel(ProcessHandle process) {
-        return process.isAlive() && KernelFiles.text(Path.of("/proc/" + process.pid() + "/stat")).matches("(?s).*\\) [DS] .*");
+        return process.isAlive()
+                && KernelFiles.text(Path.of("/proc/" + process.pid() + "/stat")).matches("(?s).*\\) [DS] .*");
     }
 
     /** @throws IOException if it fails, with its last words; {@link Budget.Late} if it has to be ended */

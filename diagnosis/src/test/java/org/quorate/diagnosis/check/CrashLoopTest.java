@@ -12,12 +12,15 @@ class CrashLoopTest {
     @Test
     void anEngineThatIsAlwaysYoungIsNoTransition() {
         List.of(23_000, 13_000, 3000).forEach(ago -> ward.log(3, ago, "Corosync Cluster Engine 3.1.7 starting up"));
-        assertThat(ward.first(new CrashLoop(), Severity.FAILURE).headline()).contains("pvhp3 (node 3) ends again and again");
+        assertThat(ward.first(new CrashLoop(), Severity.FAILURE).headline())
+                .contains("pvhp3 (node 3) ends again and again");
     }
 
     @Test
     void restartsInOrderAreNone() {
-        List.of(23_000, 13_000, 3000).forEach(ago -> ward.log(3, ago + 500, "Corosync Cluster Engine exiting normally").log(3, ago, "Corosync Cluster Engine 3.1.7 starting up"));
+        List.of(23_000, 13_000, 3000)
+                .forEach(ago -> ward.log(3, ago + 500, "Corosync Cluster Engine exiting normally").log(
+                        3, ago, "Corosync Cluster Engine 3.1.7 starting up"));
         assertThat(ward.report().findings()).isEmpty();
     }
 }

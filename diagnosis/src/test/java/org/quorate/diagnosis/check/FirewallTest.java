@@ -11,11 +11,18 @@ import org.quorate.diagnosis.finding.Severity;
 class FirewallTest {
     private final Ward ward = new Ward(3);
 
-@Test
-void aNodeThatIsOffIsNotBlamedOnIt() {
-ward.out(3).silent(3).set(1, "/rules", List.of(new FilterRule("inet", "f", "input", false, 0, "policy drop", 3, 0), new FilterRule("inet", "f", "input", false, 0, "policy drop", 3, 1)));
-assertThat(ward.first(new Absent(), Severity.FAILURE).node()).isEqualTo(3);
-}
+    @Test
+    void aNodeThatIsOffIsNotBlamedOnIt() {
+        ward.out(3)
+                .silent(3)
+                .set(
+                        1,
+                        "/rules",
+                        List.of(
+                                new FilterRule("inet", "f", "input", false, 0, "policy drop", 3, 0),
+                                new FilterRule("inet", "f", "input", false, 0, "policy drop", 3, 1)));
+        assertThat(ward.first(new Absent(), Severity.FAILURE).node()).isEqualTo(3);
+    }
 
     @Test
     void aPolicy() {

@@ -9,11 +9,11 @@ import org.quorate.diagnosis.finding.Severity;
 class OtherResolutionTest {
     private final Ward ward = new Ward(3);
 
-@Test
-void thoseThatDoNotKnowTheNameAreNeverRight() {
-ward.all("/conf/resolved/pvhp1", "").set(1, "/conf/resolved/pvhp1", "10.77.0.1");
-assertThat(ward.report().findings()).extracting(Finding::node).containsExactly(2L, 3L);
-}
+    @Test
+    void thoseThatDoNotKnowTheNameAreNeverRight() {
+        ward.all("/conf/resolved/pvhp1", "").set(1, "/conf/resolved/pvhp1", "10.77.0.1");
+        assertThat(ward.report().findings()).extracting(Finding::node).containsExactly(2L, 3L);
+    }
 
     @Test
     void anInstallersLoopbackAddress() {
@@ -22,7 +22,6 @@ assertThat(ward.report().findings()).extracting(Finding::node).containsExactly(2
                 .first(new OtherResolution(), Severity.WARNING);
         assertThat(finding.headline()).contains("pvhp1 means 127.0.1.1 on pvhp1 (node 1), but 10.77.0.1");
         assertThat(finding.command())
-                .isEqualTo(
-                        "sed -i.old -E -e 's/\\spvhp1(\\s|$)/ /' -e '1i 10.77.0.1 pvhp1' /etc/hosts");
+                .isEqualTo("sed -i.old -E -e 's/\\spvhp1(\\s|$)/ /' -e '1i 10.77.0.1 pvhp1' /etc/hosts");
     }
 }

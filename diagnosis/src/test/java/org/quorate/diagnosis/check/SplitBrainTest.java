@@ -9,11 +9,15 @@ import org.quorate.diagnosis.finding.Severity;
 class SplitBrainTest {
     private final Ward ward = new Ward(3);
 
-@Test
-void ofTwoNodesTheOneWithoutTheDevicesVote() {
-Ward two = new Ward(2).out(1).set(1, "/ring/quorate", true).set(1, "/ring/votes/expected", 1).set(2, "/ring/votes/total", 2);
-assertThat(two.first(new SplitBrain(), Severity.FAILURE).node()).isEqualTo(1);
-}
+    @Test
+    void ofTwoNodesTheOneWithoutTheDevicesVote() {
+        Ward two = new Ward(2)
+                .out(1)
+                .set(1, "/ring/quorate", true)
+                .set(1, "/ring/votes/expected", 1)
+                .set(2, "/ring/votes/total", 2);
+        assertThat(two.first(new SplitBrain(), Severity.FAILURE).node()).isEqualTo(1);
+    }
 
     @Test
     void theSmallerPartIsStopped() {
