@@ -66,6 +66,9 @@ abstract class DoctorStory extends MachineStory {
         long start = System.nanoTime();
         Command.Outcome outcome = machine.run("quorate doctor --json");
         doctorMillis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
+        if (doctorMillis.getLast() > 5000) {
+            note("  the doctor of " + machine + " took " + doctorMillis.getLast() + " ms");
+        }
         try {
             JsonNode report = new ObjectMapper().readTree(outcome.stdout());
             assertThat(outcome.stderr()).isEmpty();
@@ -103,9 +106,11 @@ abstract class DoctorStory extends MachineStory {
                 : codes(doctor(machine)).stream().filter(first::contains).toList();
     }
 
-    /** Else a remedy may lack the node to copy from. */
-    private static boolean hasAllFiles(JsonNode report) {
-        return !report.path("unknown").toString().matches(".*(sees itself|corosync.conf).*");
+    /** But for an engine that is paused. Else a remedy may lack the node to copy from. */
+    private static boolean hasSeenAll(JsonNode report) {
+        return report.path("unknown")
+                .valueStream()
+                .allMatch(what -> what.asText().startsWith("the engine's"));
     }
 
     private static boolean isComplete(JsonNode report) {
@@ -152,7 +157,7 @@ abstract class DoctorStory extends MachineStory {
                         asked,
                         drill.finding() + " first, in " + drill.name(),
                         report -> report.at("/findings/0/code").asText().equals(drill.finding())
-                                && (drill.needsHands() || hasAllFiles(report)))
+                                && (drill.needsHands() || hasSeenAll(report)))
                 .at("/findings/0");
         String theirs = realTools(asked);
         if (browser != null) {

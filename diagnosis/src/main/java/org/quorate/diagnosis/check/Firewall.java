@@ -61,7 +61,7 @@ public final class Firewall extends Check {
                                 + (isOurs
                                         ? "by 'quorate firewall --apply' there."
                                         : "in the firewall's configuration."),
-                        exam.commands().on(node.id(), pass(node.facts(), rules)));
+                        exam.commands().on(node.id(), pass(node.facts(), rules.getFirst())));
             });
         }
     }
@@ -87,8 +87,13 @@ public final class Firewall extends Check {
         return rule.handle() > 0 && rule.text().contains("numgen random");
     }
 
-    private static String pass(NodeFacts facts, List<FilterRule> rules) {
-        FilterRule first = rules.getFirst();
+    /** For every way that the chain may stop, also those that are not seen to be down yet. */
+    private static String pass(NodeFacts facts, FilterRule first) {
+        List<FilterRule> rules = facts.rules().stream()
+                .filter(rule -> rule.family().equals(first.family())
+                        && rule.table().equals(first.table())
+                        && rule.chain().equals(first.chain()))
+                .toList();
         List<String> addresses = rules.stream()
                 .map(rule -> facts.addressOf(rule.node(), rule.link()).replaceAll("[^\\p{XDigit}.:]", ""))
                 .distinct()

@@ -12,6 +12,18 @@ class FirewallTest {
     private final Ward ward = new Ward(3);
 
     @Test
+    void theRemedyIsForAllNodesThatTheRuleHits() {
+        ward.set(1, "/ring/links/1/connected", false)
+                .set(
+                        1,
+                        "/rules",
+                        List.of(
+                                new FilterRule("inet", "f", "input", false, 7, "drop", 2, 1),
+                                new FilterRule("inet", "f", "input", false, 7, "drop", 3, 1)));
+        assertThat(ward.first(new Firewall(), Severity.WARNING).command()).contains("{10.77.1.2,10.77.1.3}");
+    }
+
+    @Test
     void aNodeThatIsOffIsNotBlamedOnIt() {
         ward.out(3)
                 .silent(3)
