@@ -127,4 +127,12 @@ final class OtherReleasesTest {
                 .isZero();
         assertThat(console.out()).contains("identical outputs: all 1460 inputs");
     }
+
+    /** Layout 3, written by commit e3458d7 while another node of its ring was killed. */
+    @Test
+    void aRecordingOfAnEvictionOnIcmpErrorsRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("e3458d7/icmp-eviction.rec");
+        assertThat(Main.execute("replay", file.toString(), "--step")).isZero();
+        assertThat(console.out()).contains("node 3 is gone: its machine refuses packets", "identical outputs: all");
+    }
 }

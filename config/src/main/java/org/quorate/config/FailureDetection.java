@@ -7,17 +7,29 @@ import org.quorate.config.key.TotemKeys;
  * What a node on knet does about failures before corosync's timeouts would (docs/failures.md).
  *
  * @param fastRecovery whether lost tokens, lost packets and dead links are made up for as soon as they are measured
- * @param fastFailover whether a node is given up when its machine refuses packets on every link
+ * @param fastFailover whether the exit of this node's process is announced to the other nodes
  * @param silenceMs after which a node that does not answer is given up; 0 leaves that to the ring's timeouts
+ * @param isOfLayout3 whether the node behaves as the program that wrote recordings of layout 3; only a replay sets it
  */
-public record FailureDetection(boolean fastRecovery, boolean fastFailover, int silenceMs) {
+public record FailureDetection(boolean fastRecovery, boolean fastFailover, int silenceMs, boolean isOfLayout3) {
     /** Nothing: as corosync. */
-    public static final FailureDetection BY_TIMEOUTS = new FailureDetection(false, false, 0);
+    public static final FailureDetection BY_TIMEOUTS = new FailureDetection(false, false, 0, false);
 
     static FailureDetection of(KeyValues values) {
         return new FailureDetection(
                 values.isOn(TotemKeys.FAST_RECOVERY),
                 values.isOn(TotemKeys.FAST_FAILOVER),
-                values.integer(TotemKeys.SILENCE_TIMEOUT_MS));
+                values.integer(TotemKeys.SILENCE_TIMEOUT_MS),
+                false);
+    }
+
+    /** The same settings as the program that wrote recordings of layout 3 understood them. */
+    public FailureDetection ofLayout3() {
+        return new FailureDetection(fastRecovery, fastFailover, silenceMs, true);
+    }
+
+    /** Whether ICMP "port unreachable" evicts a node. It never does outside of a replay. */
+    public boolean evictsOnIcmp() {
+        return isOfLayout3 && fastFailover;
     }
 }

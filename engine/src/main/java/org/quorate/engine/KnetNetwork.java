@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.CryptoParameters;
-import org.quorate.config.FailureDetection;
 import org.quorate.config.KnetParameters;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
@@ -21,12 +20,11 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     private final Knet knet;
     private final SendFailures failures;
 
-    private final boolean hasTimeoutsOnly;
+    private final Behavior behavior;
     private boolean repairs;
 
-    /** @param hasTimeoutsOnly as {@link NodeSurroundings#hasTimeoutsOnly} */
-    KnetNetwork(Knet knet, SendFailures failures, boolean hasTimeoutsOnly) {
-        this.hasTimeoutsOnly = hasTimeoutsOnly;
+    KnetNetwork(Knet knet, SendFailures failures, Behavior behavior) {
+        this.behavior = behavior;
         this.knet = knet;
         this.failures = failures;
     }
@@ -76,7 +74,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     // ---- the rest is knet's own
 
     private KnetParameters parameters(ClusterConfiguration configuration) {
-        return hasTimeoutsOnly ? configuration.knet().with(FailureDetection.BY_TIMEOUTS) : configuration.knet();
+        return configuration.knet().with(behavior.detection(configuration.knet().detection()));
     }
 
     @Override

@@ -119,7 +119,7 @@ public final class Node {
                                 outputs,
                                 links),
                         failures,
-                        surroundings.hasTimeoutsOnly());
+                        surroundings.behavior());
         totem = new Totem(
                 nodeId,
                 configuration.totem(),

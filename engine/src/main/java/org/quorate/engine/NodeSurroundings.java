@@ -12,8 +12,7 @@ import org.quorate.knet.crypto.PacketProtection;
  * @param protection how packets are encrypted
  * @param codecs how messages are compressed
  * @param recorder told of all inputs
- * @param hasTimeoutsOnly whether failures are found by timeouts alone, whatever the configuration says: so did the program that wrote
- *     recordings of layouts 1 and 2
+ * @param behavior {@link Behavior#CURRENT} unless an older recording is replayed
  */
 public record NodeSurroundings(
         RandomSource random,
@@ -21,7 +20,7 @@ public record NodeSurroundings(
         PacketProtection.Factory protection,
         MessageCodec.Factory codecs,
         InputRecorder recorder,
-        boolean hasTimeoutsOnly) {
+        Behavior behavior) {
     /** Of a node that does as its configuration says. */
     public NodeSurroundings(
             RandomSource random,
@@ -29,7 +28,7 @@ public record NodeSurroundings(
             PacketProtection.Factory protection,
             MessageCodec.Factory codecs,
             InputRecorder recorder) {
-        this(random, outputs, protection, codecs, recorder, false);
+        this(random, outputs, protection, codecs, recorder, Behavior.CURRENT);
     }
 
     /** A node nobody records. */

@@ -2,14 +2,10 @@ package org.quorate.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What docs/failures.md promises, with a real kernel and beside corosync. The token timeout is longer than any wait here, so whatever happens
@@ -23,36 +19,6 @@ class FailoverTest extends InteropTest {
             .with("token_retransmit", "1000")
             .with("hold", "200")
             .withHeartbeats(400, 2000);
-
-    static Stream<List<Kind>> rings() {
-        return Stream.of(List.of(REAL, QUORATE, QUORATE), List.of(REAL, QUORATE, REAL));
-    }
-
-    @ParameterizedTest
-    @MethodSource("rings")
-    void corosyncFollowsWhenANodeOfEitherKindIsGone(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("failover", RING, kinds.toArray(Kind[]::new))) {
-            // one after the other: corosync waits a token timeout if a third node comes while it commits to a second
-            cluster.node(1).start();
-            cluster.node(2).start();
-            cluster.awaitRing(LIMIT, 1, 2);
-            cluster.node(3).start();
-            cluster.awaitRingOfAll(LIMIT);
-            cluster.awaitLinks(LIMIT, List.of(0, 1));
-            List<CpgClient> survivors = cluster.joinGroup("failover", 1, 2);
-            survivors.forEach(client -> client.send(200, List.of(20, 3000), 200));
-
-            cluster.node(3).kill();
-
-            cluster.awaitRing(LIMIT, 1, 2);
-            assertThat(cluster.node(2).log().linesWith("A processor failed"))
-                    .singleElement()
-                    .asString()
-                    .endsWith("node 3 is gone: its machine refuses packets on every link.");
-            Streams.awaitDelivered(survivors, 400, LIMIT);
-            Streams.assertEqual(survivors);
-        }
-    }
 
     @Test
     void aStoppedProcessAndOneBadLinkChangeNothing() {

@@ -11,7 +11,7 @@ final class Absence {
     /** How long it has been so while this node was running. */
     long silentNanos;
 
-    /** Its machine has refused a packet, and what that means is being found out. */
+    /** Its machine has refused a packet. This and the next four fields serve {@link ReplayedIcmpEviction} only. */
     boolean isSuspected;
 
     /** One bit for each link that was up then, and has not refused since. */

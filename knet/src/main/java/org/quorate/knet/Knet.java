@@ -41,6 +41,7 @@ public final class Knet {
     private final Heartbeat heartbeat;
     private final Inquiries inquiries;
     private final Departures departures;
+    private final ReplayedIcmpEviction replayedIcmpEviction;
     private final PeerFaults faults;
     private final Topology topology;
     private final Transmitter transmitter;
@@ -49,6 +50,13 @@ public final class Knet {
     private @Nullable KnetParameters parameters;
     private boolean configured;
     private boolean started;
+
+    /**
+     * Whether EPERM means that a packet was too big, as it does for kronosnet. Otherwise it is a lost packet: a firewall that blocks the port
+     * for a moment refuses probes of every size at once, and the search for the path MTU would end with a link that cannot be used.
+     */
+    private boolean firewallLimitsMtu;
+
     private long nextProbeNanos;
 
     /**
@@ -91,6 +99,7 @@ public final class Knet {
         topology = new Topology(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
         inquiries = new Inquiries(timers, log, hosts, control, selection);
         departures = new Departures(timers, hosts, inquiries, above);
+        replayedIcmpEviction = new ReplayedIcmpEviction(timers, hosts, inquiries, departures);
         heartbeat = new Heartbeat(timers, log, hosts, control, selection, mtuDiscovery, inquiries);
         faults = new PeerFaults(timers, log, hosts);
         transmitter = new Transmitter(
@@ -151,6 +160,8 @@ public final class Knet {
         mtuDiscovery.setRepeating(next.detection().fastRecovery());
         inquiries.setOn(next.detection().fastRecovery());
         departures.configure(next.detection());
+        replayedIcmpEviction.setOn(next.detection().evictsOnIcmp());
+        firewallLimitsMtu = !next.detection().fastRecovery() || next.detection().isOfLayout3();
     }
 
     /** Enables sending and receiving of data and begins to ping. */
@@ -207,7 +218,7 @@ public final class Knet {
         if (kind != SendError.MESSAGE_TOO_BIG || !mtuDiscovery.isProbing(failed)) {
             failed.statistics.data.txErrors += lost;
         }
-        if (kind == SendError.MESSAGE_TOO_BIG || kind == SendError.NOT_PERMITTED) {
+        if (kind == SendError.MESSAGE_TOO_BIG || (kind == SendError.NOT_PERMITTED && firewallLimitsMtu)) {
             mtuDiscovery.onSendRefused(failed, Math.max(0, kernelMtu));
         }
         topology.tellAbove();
@@ -237,7 +248,7 @@ public final class Knet {
                 heartbeat.onPeerError(failed, errnoText);
                 faults.countRefusal(failed);
                 if (errnoText.equals(Heartbeat.REFUSED) && offender.isSameAddress(destination)) {
-                    departures.onRefused(failed);
+                    replayedIcmpEviction.onRefused(failed);
                 }
             }
         }

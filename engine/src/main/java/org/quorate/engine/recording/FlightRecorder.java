@@ -7,6 +7,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.CryptoParameters;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.engine.Behavior;
 import org.quorate.engine.InputRecorder;
 import org.quorate.engine.LocalClient;
 import org.quorate.engine.NodeInput;
@@ -61,7 +62,8 @@ public final class FlightRecorder implements InputRecorder {
             long epochMillis,
             long nanos) {
         this.host = host;
-        this.origin = new Origin(product, nodeId, epochMillis, nanos, configurationFile, stored, host.take(), false);
+        this.origin = new Origin(
+                product, nodeId, epochMillis, nanos, configurationFile, stored, host.take(), Behavior.CURRENT);
         this.ring = new SegmentRing(capacity);
     }
 

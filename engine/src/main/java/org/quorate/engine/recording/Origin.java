@@ -2,6 +2,7 @@ package org.quorate.engine.recording;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.engine.Behavior;
 import org.quorate.engine.StoredState;
 
 /**
@@ -14,7 +15,7 @@ import org.quorate.engine.StoredState;
  * @param configurationFile path of corosync.conf
  * @param stored what the node remembered
  * @param host what the machine answered while the configuration was read
- * @param hasTimeoutsOnly as {@link org.quorate.engine.NodeSurroundings#hasTimeoutsOnly}; a file tells it by its layout
+ * @param behavior as {@link org.quorate.engine.NodeSurroundings#behavior}; a file tells it by its layout
  */
 record Origin(
         String product,
@@ -24,7 +25,7 @@ record Origin(
         String configurationFile,
         StoredState stored,
         List<HostAnswer> host,
-        boolean hasTimeoutsOnly) {
+        Behavior behavior) {
     Origin {
         host = List.copyOf(host);
     }
@@ -41,7 +42,7 @@ record Origin(
         host.forEach(answer -> answer.write(out));
     }
 
-    static Origin read(ByteSource in, boolean hasTimeoutsOnly) throws DamagedRecordingException {
+    static Origin read(ByteSource in, Behavior behavior) throws DamagedRecordingException {
         String product = in.text();
         int nodeId = (int) in.signed();
         long epochMillis = in.signed();
@@ -55,6 +56,6 @@ record Origin(
         if (!in.isAtEnd()) {
             throw in.damaged("more follows than belongs there");
         }
-        return new Origin(product, nodeId, epochMillis, nanos, file, stored, host, hasTimeoutsOnly);
+        return new Origin(product, nodeId, epochMillis, nanos, file, stored, host, behavior);
     }
 }

@@ -7,19 +7,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.quorate.engine.Behavior;
 
 /**
  * What a flight recorder held at one moment. In a file: a magic line, then blocks of a type, a length, a checksum and bytes; first
  * the origin, then segments, then the end, without which the file is cut off. Layout 1 was as 2 is, without the byte in front of
- * the origin that says whether payloads are in it. Layout 3 is as 2, too, but its node may find failures sooner than by timeouts.
+ * the origin that says whether payloads are in it. Layouts 3 and 4 are as 2, too, but their nodes have another {@link Behavior}.
  */
 public final class Recording {
     /** First bytes of every file, the version of its layout in them. */
-    private static final byte[] MAGIC = "quorate recording 3\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "quorate recording 4\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final int VERSION_AT = MAGIC.length - 2;
     private static final char FIRST_LAYOUT = '1';
     private static final char TIMEOUTS_LAYOUT = '2';
+    private static final char ICMP_LAYOUT = '3';
     private static final int PAYLOADS = 1;
 
     private static final int ORIGIN = 1;
@@ -133,9 +135,11 @@ public final class Recording {
     /** Writes the file's content, compressed. */
     public void writeTo(OutputStream out) throws IOException {
         byte[] magic = MAGIC.clone();
-        if (origin.hasTimeoutsOnly()) {
-            magic[VERSION_AT] = TIMEOUTS_LAYOUT;
-        }
+        magic[VERSION_AT] = switch (origin.behavior()) {
+            case LAYOUT_2 -> TIMEOUTS_LAYOUT;
+            case LAYOUT_3 -> ICMP_LAYOUT;
+            case CURRENT -> MAGIC[VERSION_AT];
+        };
         out.write(magic);
         ByteSink block = new ByteSink();
         block.u8(payloads ? PAYLOADS : 0);
@@ -202,7 +206,7 @@ public final class Recording {
             at = body + length;
             if (type == ORIGIN) {
                 payloads = layout == FIRST_LAYOUT || in.u8() == PAYLOADS;
-                origin = Origin.read(in, layout <= TIMEOUTS_LAYOUT);
+                origin = Origin.read(in, behavior(layout));
             } else if (type == SEGMENT) {
                 segments.add(next(segments, Segment.read(in)));
             } else if (origin != null) {
@@ -210,6 +214,14 @@ public final class Recording {
                 return end(last, origin, payloads, segments, file.length - at);
             }
         }
+    }
+
+    private static Behavior behavior(char layout) {
+        return switch (layout) {
+            case FIRST_LAYOUT, TIMEOUTS_LAYOUT -> Behavior.LAYOUT_2;
+            case ICMP_LAYOUT -> Behavior.LAYOUT_3;
+            default -> Behavior.CURRENT;
+        };
     }
 
     private static char layout(byte[] file) throws DamagedRecordingException {
@@ -224,7 +236,7 @@ public final class Recording {
         boolean known = layout >= FIRST_LAYOUT && layout <= (char) MAGIC[VERSION_AT];
         if (!known || file[VERSION_AT + 1] != '\n') {
             throw new DamagedRecordingException("this is a recording of layout " + layout
-                    + ", and this program reads layouts 1 to 3: use the program that wrote it");
+                    + ", and this program reads layouts 1 to 4: use the program that wrote it");
         }
         return layout;
     }

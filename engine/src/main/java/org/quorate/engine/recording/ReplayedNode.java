@@ -103,7 +103,7 @@ final class ReplayedNode {
                         (parameters, random) -> new ReplayedProtection(parameters),
                         codecs,
                         recorder,
-                        origin.hasTimeoutsOnly()));
+                        origin.behavior()));
         clients = factory.create(node, () -> nanos);
         outputs.connect(clients::end);
     }

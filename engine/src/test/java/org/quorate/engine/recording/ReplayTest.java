@@ -453,7 +453,7 @@ final class ReplayTest {
     void theFirstLayoutIsStillRead() throws IOException, DamagedRecordingException {
         Recording recording = live();
         byte[] file = file(recording);
-        int magic = "quorate recording 3\n".length();
+        int magic = "quorate recording 4\n".length();
         int length = Endian.LITTLE.getInt(file, magic + 1);
         int body = magic + 9;
         CRC32C sum = new CRC32C();
@@ -475,8 +475,8 @@ final class ReplayTest {
                         Recording.read("totem {\n version: 2\n}\n more and more".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
                 .hasMessage("this is not a recording of quorate");
-        assertThatThrownBy(() -> Recording.read("quorate recording 4\n...".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> Recording.read("quorate recording 5\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessageContaining("layout 4, and this program reads layouts 1 to 3");
+                .hasMessageContaining("layout 5, and this program reads layouts 1 to 4");
     }
 }

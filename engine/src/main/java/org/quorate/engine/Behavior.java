@@ -1,0 +1,22 @@
+package org.quorate.engine;
+
+import org.quorate.config.FailureDetection;
+
+/** Which program a node behaves as. A replay needs the behavior of the program that wrote the recording (docs/recording.md). */
+public enum Behavior {
+    /** Recordings of layouts 1 and 2: failures are found by timeouts alone, whatever the configuration says. */
+    LAYOUT_2,
+    /** Recordings of layout 3: among other things, ICMP errors evict a node. */
+    LAYOUT_3,
+    /** Every node that is not a replay of an older recording. */
+    CURRENT;
+
+    /** What this program makes of the configured settings. */
+    FailureDetection detection(FailureDetection configured) {
+        return switch (this) {
+            case LAYOUT_2 -> FailureDetection.BY_TIMEOUTS;
+            case LAYOUT_3 -> configured.ofLayout3();
+            case CURRENT -> configured;
+        };
+    }
+}
