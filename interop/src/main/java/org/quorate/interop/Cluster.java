@@ -116,7 +116,12 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts the arbiter of the ring's quorum devices, on a machine of its own. */
     public Qnetd startQnetd() {
-        return startQnetd(Kind.REAL, Qnetd.MACHINE, "-s off");
+        return startQnetd(Kind.REAL);
+    }
+
+    /** As {@link #startQnetd()}, with the program of the given kind. */
+    public Qnetd startQnetd(Kind kind) {
+        return startQnetd(kind, Qnetd.MACHINE, "-s off");
     }
 
     Qnetd startQnetd(Kind kind, int machine, String options) {
@@ -130,7 +135,12 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts the quorum device of a running node that is in a ring. */
     public Qdevice startQdevice(int id) {
-        return startQdevice(Kind.REAL, id, "");
+        return startQdevice(Kind.REAL, id);
+    }
+
+    /** As {@link #startQdevice(int)}, with the program of the given kind. */
+    public Qdevice startQdevice(Kind kind, int id) {
+        return startQdevice(kind, id, "");
     }
 
     Qdevice startQdevice(Kind kind, int id, String options) {

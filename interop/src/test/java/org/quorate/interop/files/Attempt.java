@@ -1,48 +1,100 @@
 package org.quorate.interop.files;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
 /**
- * One change somebody tried to make through a mount. Times are those of one monotonic clock, in ns.
+ * One call through a mount. Times are in ns, and come from the one monotonic clock of {@link #now}.
  *
- * @param node whose mount it went through
- * @param target the file, register or lock
- * @param value what was written; empty for others
+ * @param node whose mount the call went through
+ * @param target the path in the mount
+ * @param value see {@link Kind}
  * @param beginNanos before the call
  * @param endNanos after it returned
- * @param outcome whether it took effect
  */
 record Attempt(Kind kind, int node, String target, String value, long beginNanos, long endNanos, Outcome outcome) {
+    /** The clock starts at the time of day, so that a history can be read beside the logs of the nodes. */
+    private static final long EPOCH_OFFSET_NANOS = System.currentTimeMillis() * 1_000_000 - System.nanoTime();
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final int SHOWN_CHARACTERS = 40;
+
     enum Kind {
-        /** A new file with this content. */
+        /** Creates an empty file that only this caller uses. The value is empty. */
         CREATE,
-        /** The file is deleted. */
+        /** Writes the value into such a file. */
+        FILL,
+        /** Gives such a file the new path that is the value. */
+        RENAME,
+        /** Deletes such a file. The value is empty. */
         DELETE,
-        /** A file with this content takes the place of the register. */
+        /** Writes a line, the value and a newline, at an offset that no other call uses. */
+        WRITE,
+        /** Appends a line, the value and a newline, to a log. */
+        APPEND,
+        /** Reads a whole log. The value is its content. */
+        READ_LOG,
+        /** Makes the value the content of a register, by a rename or by one write. */
         REPLACE,
-        /** The directory of the lock is made. */
+        /** Reads a register. The value is its content. */
+        READ_REGISTER,
+        /** Makes the directory of a lock. The value identifies the holder. */
         LOCK,
-        /** The directory of the lock is removed. */
-        UNLOCK
+        /** Removes the directory of a lock. The value is that of the call that took it. */
+        UNLOCK;
+
+        boolean isChange() {
+            return this != READ_LOG && this != READ_REGISTER;
+        }
     }
 
     enum Outcome {
         /** The call succeeded. */
         ACKNOWLEDGED,
-        /** The call said that it has no effect: somebody else has the lock. */
-        REFUSED,
-        /** The call failed with any other error, or succeeded in a moment in which the original loses changes too. */
+        /** The call failed with EACCES, so it must have no effect. */
+        DENIED,
+        /** The lock exists already (EEXIST), so the call must have no effect. */
+        TAKEN,
+        /** A running file system answered ENOENT. Callers only use paths that their node has shown or acknowledged before. */
+        MISSING,
+        /** The call failed in any other way. It may take effect once, at any time after it began, or never. */
         UNKNOWN
+    }
+
+    static long now() {
+        return System.nanoTime() + EPOCH_OFFSET_NANOS;
+    }
+
+    static String time(long nanos) {
+        return TIME.format(Instant.ofEpochSecond(0, nanos));
+    }
+
+    /** Quotes the end of a content, on one line. */
+    static String quote(String content) {
+        String end = content.substring(Math.max(0, content.length() - SHOWN_CHARACTERS));
+        return (end.length() < content.length() ? content.length() + " bytes ending in '" : "'")
+                + end.replace("\n", "\\n").replace("\0", "\\0").strip() + "'";
     }
 
     boolean isAcknowledged() {
         return outcome == Outcome.ACKNOWLEDGED;
     }
 
-    /** What else came of the same call. */
-    Attempt as(Kind other, String otherTarget, String otherValue) {
-        return new Attempt(other, node, otherTarget, otherValue, beginNanos, endNanos, outcome);
+    boolean mayTakeEffect() {
+        return outcome == Outcome.ACKNOWLEDGED || outcome == Outcome.UNKNOWN;
     }
 
-    Attempt asUnknown() {
-        return new Attempt(kind, node, target, value, beginNanos, endNanos, Outcome.UNKNOWN);
+    /** Whether this call had returned when the other one began. */
+    boolean precedes(Attempt other) {
+        return endNanos < other.beginNanos;
+    }
+
+    @Override
+    public String toString() {
+        return "[%s to %s node %d %s %s %s %s]"
+                .formatted(time(beginNanos), time(endNanos), node, kind, target, quote(value), outcome);
     }
 }

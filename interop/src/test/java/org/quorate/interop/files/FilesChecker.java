@@ -1,131 +1,68 @@
 package org.quorate.interop.files;
 
+import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_WITHOUT_QUORUM;
+import static org.quorate.interop.files.Violation.Kind.TREES_DIFFER;
+
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import org.quorate.interop.files.FilesHistory.Isolation;
 
-/** What a history of the cluster file system has to satisfy; shares no code with the file system. */
+/**
+ * Checks a history against the guarantees of the cluster file system. It shares no code with the file system and excuses nothing: the
+ * tests avoid the situations in which the manual allows a loss.
+ */
 final class FilesChecker {
-    private final FilesHistory history;
-    private final List<String> findings = new ArrayList<>();
+    private FilesChecker() {}
 
-    private FilesChecker(FilesHistory history) {
-        this.history = history;
+    /** Returns all violations, or an empty list. */
+    static List<Violation> check(FilesHistory history) {
+        List<Violation> found = new ArrayList<>();
+        checkTreesAreEqual(history, found);
+        history.attempts().forEach(attempt -> checkOutcome(attempt, history.isolations(), found));
+        PrivateFileChecker.check(history, found);
+        LineChecker.check(history, found);
+        RegisterChecker.check(history, found);
+        LockChecker.check(history, found);
+        return found;
     }
 
-    /** What is wrong, empty if nothing. */
-    static List<String> check(FilesHistory history) {
-        FilesChecker checker = new FilesChecker(history);
-        checker.allTreesAreEqual();
-        checker.whatWasCreatedIsThereAndWhatWasDeletedIsNot();
-        checker.registersHoldALastValue();
-        checker.noLockWasHeldTwice();
-        return checker.findings;
+    private static void checkOutcome(Attempt attempt, List<Isolation> isolations, List<Violation> found) {
+        if (attempt.outcome() == Attempt.Outcome.MISSING) {
+            found.add(new Violation(ACKNOWLEDGED_CHANGE_LOST, "the path had existed before " + attempt));
+        }
+        if (attempt.kind().isChange() && attempt.isAcknowledged()) {
+            isolations.stream()
+                    .filter(isolation -> isolation.contains(attempt))
+                    .forEach(isolation ->
+                            found.add(new Violation(ACKNOWLEDGED_WITHOUT_QUORUM, attempt + " while " + isolation)));
+        }
     }
 
-    private void allTreesAreEqual() {
-        SortedMap<String, String> first = history.trees().firstEntry().getValue();
+    private static void checkTreesAreEqual(FilesHistory history, List<Violation> found) {
         history.trees().forEach((node, tree) -> {
-            if (!tree.equals(first)) {
-                findings.add("node " + node + " has another tree than node "
-                        + history.trees().firstKey() + ": " + difference(first, tree));
+            if (!tree.equals(history.tree())) {
+                found.add(new Violation(
+                        TREES_DIFFER,
+                        "node " + node + " differs from node " + history.trees().firstKey() + ": "
+                                + difference(history.tree(), tree)));
             }
         });
     }
 
-    private static String difference(Map<String, String> first, Map<String, String> other) {
+    /** Names the paths in which a tree differs from the expected one. */
+    static String difference(Map<String, String> expected, Map<String, String> actual) {
         List<String> paths = new ArrayList<>();
-        first.forEach((path, content) -> {
-            if (!content.equals(other.get(path))) {
-                paths.add(path + (other.containsKey(path) ? " (another content)" : " (missing)"));
+        expected.forEach((path, content) -> {
+            if (!content.equals(actual.get(path))) {
+                paths.add(path + (actual.containsKey(path) ? " (other content)" : " (missing)"));
             }
         });
-        other.keySet().stream()
-                .filter(path -> !first.containsKey(path))
-                .map(path -> path + " (too much)")
+        actual.keySet().stream()
+                .filter(path -> !expected.containsKey(path))
+                .map(path -> path + " (extra)")
                 .forEach(paths::add);
         return String.join(", ", paths);
-    }
-
-    private void whatWasCreatedIsThereAndWhatWasDeletedIsNot() {
-        SortedMap<String, String> tree = history.trees().firstEntry().getValue();
-        history.byTarget(Attempt.Kind.CREATE, Attempt.Kind.DELETE).forEach((path, attempts) -> {
-            Attempt create = attempts.getFirst();
-            boolean deleteTried = attempts.size() > 1;
-            boolean deleted = attempts.stream()
-                    .anyMatch(attempt -> attempt.kind() == Attempt.Kind.DELETE && attempt.isAcknowledged());
-            if (create.isAcknowledged() && !deleteTried && !create.value().equals(tree.get(path))) {
-                findings.add(path + " was created through node " + create.node() + ", and is "
-                        + (tree.containsKey(path) ? "there with another content" : "not there"));
-            }
-            if (deleted && tree.containsKey(path)) {
-                findings.add(path + " was deleted, and is there");
-            }
-        });
-    }
-
-    private void registersHoldALastValue() {
-        SortedMap<String, String> tree = history.trees().firstEntry().getValue();
-        history.byTarget(Attempt.Kind.REPLACE).forEach((path, attempts) -> {
-            String value = tree.get(path);
-            if (value == null) {
-                if (attempts.stream().anyMatch(Attempt::isAcknowledged)) {
-                    findings.add(path + " was written, and is not there");
-                }
-                return;
-            }
-            List<Attempt> writers = attempts.stream()
-                    .filter(attempt -> attempt.value().equals(value))
-                    .toList();
-            if (writers.size() != 1) {
-                findings.add(path + " holds '" + value + "', which nobody wrote");
-            } else if (writers.getFirst().isAcknowledged()) {
-                overwrittenSince(writers.getFirst(), attempts)
-                        .forEach(later -> findings.add(path + " holds '" + value + "', and '" + later.value()
-                                + "' was written after that through node " + later.node()));
-            }
-        });
-    }
-
-    /** Who began after this write had been acknowledged, and was acknowledged. */
-    private static List<Attempt> overwrittenSince(Attempt write, List<Attempt> attempts) {
-        return attempts.stream()
-                .filter(attempt -> attempt.isAcknowledged() && attempt.beginNanos() > write.endNanos())
-                .toList();
-    }
-
-    /** A lock is held from when its directory was made until its holder begins to remove it, or tries to. */
-    private void noLockWasHeldTwice() {
-        history.byTarget(Attempt.Kind.LOCK, Attempt.Kind.UNLOCK).forEach((lock, attempts) -> {
-            List<Holding> holdings = new ArrayList<>();
-            for (Attempt taken : attempts) {
-                if (taken.kind() == Attempt.Kind.LOCK && taken.isAcknowledged()) {
-                    holdings.add(new Holding(taken, endOf(taken, attempts)));
-                }
-            }
-            holdings.sort(Comparator.comparingLong(holding -> holding.taken.endNanos()));
-            for (int i = 1; i < holdings.size(); i++) {
-                Holding before = holdings.get(i - 1);
-                Holding after = holdings.get(i);
-                if (after.taken.endNanos() < before.endNanos) {
-                    findings.add(lock + " was held through node " + before.taken.node()
-                            + " when it was taken through node " + after.taken.node());
-                }
-            }
-        });
-    }
-
-    private record Holding(Attempt taken, long endNanos) {}
-
-    private static long endOf(Attempt taken, List<Attempt> attempts) {
-        return attempts.stream()
-                .filter(attempt -> attempt.kind() == Attempt.Kind.UNLOCK
-                        && attempt.value().equals(taken.value())
-                        && attempt.beginNanos() >= taken.endNanos())
-                .mapToLong(Attempt::beginNanos)
-                .min()
-                .orElse(Long.MAX_VALUE);
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.interop.files;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,47 +9,55 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that was tried, and what is there at the end.
+ * All calls of one round, and the state at its end.
  *
- * @param attempts in any order
- * @param separations when nodes were taken from the majority
- * @param trees content of all files by path, by node, after everything has been repaired
+ * @param attempts in any order; they are kept in the order in which they began
+ * @param trees the content of all files by path, for each node, after all faults have ended
  */
 record FilesHistory(
-        List<Attempt> attempts, List<Separation> separations, SortedMap<Integer, SortedMap<String, String>> trees) {
-    /**
-     * A node's daemon was cut off or killed. What it ordered in its last rotation of the token may have reached nobody else although
-     * it was delivered, and acknowledged, there: agreed delivery, as the original's.
-     *
-     * @param nanos when
-     */
-    record Separation(Set<Integer> nodes, long nanos) {
-        private static final long BEFORE_NANOS = 500_000_000L;
-        private static final long AFTER_NANOS = 3_000_000_000L;
+        List<Attempt> attempts, List<Isolation> isolations, SortedMap<Integer, SortedMap<String, String>> trees) {
+    /** The content of every register before the first call. All values of registers have this length. */
+    static final String INITIAL_VALUE = "initial         ";
 
-        boolean mayLose(Attempt attempt) {
-            return nodes.contains(attempt.node())
-                    && attempt.endNanos() >= nanos - BEFORE_NANOS
-                    && attempt.endNanos() <= nanos + AFTER_NANOS;
-        }
-    }
-
-    /** The attempts, those that may be lost as if they had not been acknowledged. */
-    List<Attempt> dependable() {
-        return attempts.stream()
-                .map(attempt -> separations.stream().anyMatch(separation -> separation.mayLose(attempt))
-                        ? attempt.asUnknown()
-                        : attempt)
+    FilesHistory {
+        attempts = attempts.stream()
+                .sorted(Comparator.comparingLong(Attempt::beginNanos))
                 .toList();
     }
 
+    /**
+     * A time in which these nodes were certainly cut off from every quorum.
+     *
+     * @param fromNanos after the fault took effect
+     * @param untilNanos before its repair began
+     */
+    record Isolation(Set<Integer> nodes, long fromNanos, long untilNanos) {
+        /** A call that is still waiting when the fault ends may rightly succeed, so it is not contained. */
+        boolean contains(Attempt attempt) {
+            return nodes.contains(attempt.node())
+                    && attempt.beginNanos() >= fromNanos
+                    && attempt.endNanos() <= untilNanos;
+        }
+
+        @Override
+        public String toString() {
+            return "nodes " + nodes + " were cut off from " + Attempt.time(fromNanos) + " to "
+                    + Attempt.time(untilNanos);
+        }
+    }
+
+    /** The final tree of the first node; the others must have the same. */
+    SortedMap<String, String> tree() {
+        return trees.firstEntry().getValue();
+    }
+
+    /** The calls of these kinds by their path, each list in the order in which they began. */
     Map<String, List<Attempt>> byTarget(Attempt.Kind... kinds) {
         Map<String, List<Attempt>> all = new TreeMap<>();
         Set<Attempt.Kind> wanted = Set.of(kinds);
-        for (Attempt attempt : dependable()) {
+        for (Attempt attempt : attempts) {
             if (wanted.contains(attempt.kind())) {
-                all.computeIfAbsent(attempt.target(), target -> new ArrayList<>())
-                        .add(attempt);
+                all.computeIfAbsent(attempt.target(), _ -> new ArrayList<>()).add(attempt);
             }
         }
         return all;

@@ -1,6 +1,5 @@
 package org.quorate.interop.files;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.interop.Kind.QUORATE;
 import static org.quorate.interop.Kind.REAL;
 
@@ -15,11 +14,12 @@ import org.quorate.interop.Kind;
 import org.quorate.interop.RingSettings;
 
 /**
- * Workers create, write, rename, delete and lock through the mounts of all nodes while daemons and file systems are killed, paused and
- * cut off. What happens comes from a seed, which is printed; {@code -Dinterop.seed=} gives one.
+ * Clients write, append, rename, lock and read through the mounts of all nodes during the faults of {@link FilesSoak}, and {@link
+ * FilesChecker} checks their history. The seed is printed. {@code -Dinterop.seed=} repeats its faults, and {@code -Dinterop.seconds=} sets
+ * the duration of each test. The three long tests take an hour together.
  */
 class FilesSoakTest extends InteropTest {
-    private static final RingSettings RING = RingSettings.quick();
+    private static final Duration LONG_RUN = Duration.ofMinutes(20);
 
     @BeforeAll
     static void aMountIsPossible() {
@@ -27,24 +27,37 @@ class FilesSoakTest extends InteropTest {
     }
 
     @Test
-    void acknowledgedChangesSurvive() throws Exception {
-        soak("files-soak-short", Duration.ofSeconds(20), List.of(REAL, QUORATE, QUORATE));
+    void guaranteesHoldForAMinute() throws Exception {
+        soak("files-soak-short", Duration.ofMinutes(1), List.of(QUORATE, QUORATE, QUORATE));
     }
 
     @Tag("soak")
     @Test
-    void acknowledgedChangesSurviveForMinutes() throws Exception {
-        soak("files-soak", Duration.ofMinutes(5), List.of(QUORATE, REAL, QUORATE, QUORATE, REAL));
+    void guaranteesHoldOnQuorate() throws Exception {
+        soak("files-soak-quorate", LONG_RUN, List.of(QUORATE, QUORATE, QUORATE));
     }
 
-    private static void soak(String name, Duration length, List<Kind> kinds) throws Exception {
+    @Tag("soak")
+    @Test
+    void guaranteesHoldOnCorosync() throws Exception {
+        soak("files-soak-corosync", LONG_RUN, List.of(REAL, REAL, REAL));
+    }
+
+    @Tag("soak")
+    @Test
+    void guaranteesHoldOnFiveNodesOfBothKinds() throws Exception {
+        soak("files-soak-mixed", LONG_RUN, List.of(QUORATE, REAL, QUORATE, QUORATE, REAL));
+    }
+
+    private static void soak(String name, Duration usualLength, List<Kind> kinds) throws Exception {
         long seed = Long.getLong("interop.seed", new SplittableRandom().nextLong(1_000_000));
-        note(name + ": seed " + seed);
-        try (FilesSoak soak = new FilesSoak(name, seed, RING, kinds)) {
-            FilesHistory history = soak.run(length);
-            note(soak.figures(history));
-            assertThat(FilesChecker.check(history)).isEmpty();
-            assertThat(soak.differencesOfDatabases()).isEmpty();
+        Duration length = Duration.ofSeconds(Long.getLong("interop.seconds", usualLength.toSeconds()));
+        note(name + ": seed " + seed + ", " + length.toSeconds() + " s");
+        try (FilesCluster cluster = new FilesCluster(name, RingSettings.quick(), kinds)) {
+            cluster.start();
+            CheckedRounds rounds = new CheckedRounds(cluster, seed, line -> note(name + ": " + line));
+            note(name + ": faults " + new FilesSoak(cluster).run(rounds, length));
+            rounds.finish();
         }
     }
 }

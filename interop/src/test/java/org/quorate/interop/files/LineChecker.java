@@ -1,0 +1,138 @@
+package org.quorate.interop.files;
+
+import static org.quorate.interop.files.Attempt.Kind.APPEND;
+import static org.quorate.interop.files.Attempt.Kind.READ_LOG;
+import static org.quorate.interop.files.Attempt.Kind.WRITE;
+import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.interop.files.Violation.Kind.APPENDS_OUT_OF_ORDER;
+import static org.quorate.interop.files.Violation.Kind.APPLIED_TWICE;
+import static org.quorate.interop.files.Violation.Kind.READ_WENT_BACK;
+import static org.quorate.interop.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.interop.files.Violation.Kind.SEEN_CHANGE_LOST;
+import static org.quorate.interop.files.Violation.Kind.TORN_CONTENT;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks a file to which each call adds a unique line, by an append or at an offset of its own. Nothing is ever overwritten, so a lost
+ * change cannot hide behind a later one, and every read of a log must be a prefix of its final content.
+ */
+final class LineChecker {
+    private final String path;
+    private final String content;
+    private final List<Violation> found;
+    private final Map<String, Attempt> writes = new LinkedHashMap<>();
+    private final List<Attempt> reads = new ArrayList<>();
+    /** The offset behind each call's line in the final content, in the order of the file. */
+    private final Map<Attempt, Integer> ends = new LinkedHashMap<>();
+
+    private LineChecker(String path, String content, List<Violation> found) {
+        this.path = path;
+        this.content = content;
+        this.found = found;
+    }
+
+    static void check(FilesHistory history, List<Violation> found) {
+        history.byTarget(WRITE).forEach((path, calls) -> {
+            // A write that took no effect leaves a hole in front of later ones.
+            String content = history.tree().getOrDefault(path, "").replace("\0", "");
+            new LineChecker(path, content, found).checkContent(calls);
+        });
+        history.byTarget(APPEND, READ_LOG).forEach((path, calls) -> {
+            LineChecker log = new LineChecker(path, history.tree().getOrDefault(path, ""), found);
+            log.checkContent(calls);
+            log.checkOrder();
+            log.checkReads();
+        });
+    }
+
+    private void checkContent(List<Attempt> calls) {
+        for (Attempt call : calls) {
+            if (call.kind().isChange()) {
+                writes.put(call.value() + "\n", call);
+            } else if (call.isAcknowledged()) {
+                reads.add(call);
+            }
+        }
+        int end = 0;
+        for (String line : lines(content)) {
+            end += line.length();
+            Attempt write = writes.get(line);
+            if (write == null) {
+                report(TORN_CONTENT, path + " has the line " + Attempt.quote(line) + ", which nobody wrote");
+            } else if (ends.putIfAbsent(write, end) != null) {
+                report(APPLIED_TWICE, write.toString());
+            } else if (!write.mayTakeEffect()) {
+                report(REFUSED_CALL_TOOK_EFFECT, write.toString());
+            }
+        }
+        writes.values().stream()
+                .filter(write -> write.isAcknowledged() && !ends.containsKey(write))
+                .forEach(write -> report(ACKNOWLEDGED_CHANGE_LOST, write.toString()));
+    }
+
+    /** Splits a text behind each newline. */
+    private static List<String> lines(String text) {
+        List<String> lines = new ArrayList<>();
+        for (int start = 0; start < text.length(); ) {
+            int newline = text.indexOf('\n', start);
+            int end = newline < 0 ? text.length() : newline + 1;
+            lines.add(text.substring(start, end));
+            start = end;
+        }
+        return lines;
+    }
+
+    private void checkOrder() {
+        Attempt latest = null;
+        for (Attempt append : ends.keySet()) {
+            if (latest != null && append.isAcknowledged() && append.precedes(latest)) {
+                report(APPENDS_OUT_OF_ORDER, latest + " is in front of " + append);
+            }
+            if (latest == null || append.beginNanos() > latest.beginNanos()) {
+                latest = append;
+            }
+        }
+    }
+
+    private void checkReads() {
+        Map<Attempt, Integer> shown = new HashMap<>(ends);
+        shown.keySet().removeIf(append -> !append.isAcknowledged());
+        reads.forEach(read -> shown.put(read, read.value().length()));
+        for (Attempt read : reads) {
+            String seen = read.value();
+            if (!content.startsWith(seen) || !(seen.isEmpty() || seen.endsWith("\n"))) {
+                reportDivergent(read);
+            }
+            shown.entrySet().stream()
+                    .filter(earlier -> earlier.getValue() > seen.length()
+                            && earlier.getKey().node() == read.node()
+                            && earlier.getKey().precedes(read))
+                    .findAny()
+                    .ifPresent(earlier -> report(READ_WENT_BACK, read + " after " + earlier.getKey()));
+        }
+    }
+
+    private void reportDivergent(Attempt read) {
+        int offset = 0;
+        for (String line : lines(read.value())) {
+            if (!writes.containsKey(line)) {
+                report(TORN_CONTENT, read + " has the line " + Attempt.quote(line) + ", which nobody wrote");
+                return;
+            }
+            if (!content.startsWith(line, offset)) {
+                report(SEEN_CHANGE_LOST, read + " has " + writes.get(line) + " at " + offset + ", the final log not");
+                return;
+            }
+            offset += line.length();
+        }
+    }
+
+    private void report(Violation.Kind kind, String evidence) {
+        found.add(new Violation(kind, evidence));
+    }
+}

@@ -1,0 +1,105 @@
+package org.quorate.interop.files;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.quorate.interop.PmxcfsNode;
+import org.quorate.interop.files.Attempt.Outcome;
+
+/** The mount of one node, which records each call and its outcome. Any thread may make calls, also while pmxcfs is restarted. */
+final class RecordedMount {
+    private static final String CONF = "totem {\n  cluster_name: soak\n  config_version: 1\n}\n";
+
+    private final int node;
+    private final PmxcfsNode process;
+    private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
+
+    /** The path contains the process id, so it differs for each start. It is null while pmxcfs is down. */
+    private volatile @Nullable Path root;
+
+    RecordedMount(int node, PmxcfsNode process) {
+        this.node = node;
+        this.process = process;
+    }
+
+    /** A change that one system call makes. */
+    interface Change {
+        void make(Path root) throws IOException;
+    }
+
+    /** A call that returns the value to record. */
+    interface Call {
+        String run(Path root) throws IOException;
+    }
+
+    int node() {
+        return node;
+    }
+
+    PmxcfsNode process() {
+        return process;
+    }
+
+    void start() {
+        process.start(CONF);
+        root = process.path("");
+    }
+
+    void kill() {
+        root = null;
+        process.kill();
+    }
+
+    Outcome change(Attempt.Kind kind, String target, String value, Change change) {
+        return record(kind, target, value, mount -> {
+            change.make(mount);
+            return value;
+        });
+    }
+
+    Outcome read(Attempt.Kind kind, String target, Call read) {
+        return record(kind, target, "", read);
+    }
+
+    private Outcome record(Attempt.Kind kind, String target, String valueOnFailure, Call call) {
+        Path mount = root;
+        if (mount == null) {
+            // No call is made, so there is nothing to record, and the caller may be sure that nothing happened.
+            return Outcome.DENIED;
+        }
+        String value = valueOnFailure;
+        Outcome outcome = Outcome.ACKNOWLEDGED;
+        long begin = Attempt.now();
+        try {
+            value = call.run(mount);
+        } catch (IOException failure) {
+            outcome = outcomeOf(failure, kind, mount.equals(root));
+        }
+        attempts.add(new Attempt(kind, node, target, value, begin, Attempt.now(), outcome));
+        return outcome;
+    }
+
+    private static Outcome outcomeOf(IOException failure, Attempt.Kind kind, boolean isStillMounted) {
+        return switch (failure) {
+            case AccessDeniedException _ -> Outcome.DENIED;
+            case FileAlreadyExistsException _ when kind == Attempt.Kind.LOCK -> Outcome.TAKEN;
+            case NoSuchFileException _ when isStillMounted -> Outcome.MISSING;
+            // Java reports the errno of write(2) only as its text.
+            default -> "Permission denied".equals(failure.getMessage()) ? Outcome.DENIED : Outcome.UNKNOWN;
+        };
+    }
+
+    /** Returns the calls since the last time, and forgets them. No call may be in progress. */
+    List<Attempt> takeAttempts() {
+        List<Attempt> taken = new ArrayList<>(attempts);
+        attempts.clear();
+        return taken;
+    }
+}
