@@ -6,6 +6,7 @@ module org.quorate.clusterfs {
     requires static org.xerial.sqlitejdbc;
     requires static transitive org.jspecify;
 
+    exports org.quorate.clusterfs.commit;
     exports org.quorate.clusterfs.journal;
     exports org.quorate.clusterfs.log;
     exports org.quorate.clusterfs.message;

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
@@ -12,17 +13,21 @@ import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.connection.LibqbEndpoint;
 import org.quorate.client.service.ConnectedCluster;
+import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.node.ClusterWriting;
 import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.replication.Now;
 import org.quorate.clusterfs.replication.Settings;
 import org.quorate.clusterfs.status.NodeStatus;
+import org.quorate.clusterfs.store.CommitLogFile;
+import org.quorate.clusterfs.store.ConflictFiles;
 import org.quorate.clusterfs.store.DatabaseException;
 import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.pmxcfs.cluster.CorosyncConfGuard;
 import org.quorate.pmxcfs.cluster.CorosyncConnection;
@@ -48,6 +53,7 @@ final class RunningFileSystem implements AutoCloseable {
 
     private final LogOutput log;
     private final JournaledDatabase database;
+    private final CommitLogFile commitFile;
     private final FileSystemThread thread;
     private final SyncThread sync;
     private final @Nullable CorosyncConnection connection;
@@ -63,12 +69,14 @@ final class RunningFileSystem implements AutoCloseable {
     private RunningFileSystem(
             LogOutput log,
             JournaledDatabase database,
+            CommitLogFile commitFile,
             FileSystemThread thread,
             @Nullable CorosyncConnection connection,
             @Nullable ConfigurationSync configuration,
             AtomicReference<@Nullable Throwable> failure) {
         this.log = log;
         this.database = database;
+        this.commitFile = commitFile;
         this.thread = thread;
         this.connection = connection;
         this.configuration = configuration;
@@ -89,7 +97,7 @@ final class RunningFileSystem implements AutoCloseable {
             if (isNew && !options.local()) {
                 importConfiguration(tree, options.corosyncConf(), log);
             }
-            running = run(options, node, pid, tree, isNew, status, database, log);
+            running = run(options, node, pid, tree, isNew, status, database, files.database(), log);
         } catch (StartFailure | RuntimeException | Error e) {
             closeAfter(e, database);
             throw e;
@@ -212,22 +220,37 @@ final class RunningFileSystem implements AutoCloseable {
             boolean isNew,
             NodeStatus status,
             JournaledDatabase database,
-            LogOutput log) {
+            Path file,
+            LogOutput log)
+            throws StartFailure {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+        CommitLogFile commitFile = new CommitLogFile(file);
+        CommitLog commits = openCommitLog(commitFile, tree, isNew, options.local());
         if (!isOfCluster(tree, options.local(), log)) {
             Writing writing =
                     new UpkeepWriting(new LocalWriting(tree, WallClock.SYSTEM), database::tick, WallClock.SYSTEM);
             return new RunningFileSystem(
                     log,
                     database,
+                    commitFile,
                     new FileSystemThread(tree, status, writing, WallClock.SYSTEM, database::sync, failure::set).start(),
                     null,
                     null,
                     failure);
         }
         ConfigurationSync sync = new ConfigurationSync(tree, log);
-        ClusterWriting writing =
-                new ClusterWriting(tree, status, node.address(), sync, Settings.DEFAULT, WallClock.SYSTEM::now, log);
+        ClusterWriting writing = new ClusterWriting(
+                tree,
+                commits,
+                new ConflictFiles(
+                        file,
+                        () -> Integer.toUnsignedLong(WallClock.SYSTEM.now().clock())),
+                status,
+                node.address(),
+                sync,
+                Settings.DEFAULT,
+                WallClock.SYSTEM::now,
+                log);
         FileSystemThread thread = new FileSystemThread(
                 tree,
                 status,
@@ -254,7 +277,28 @@ final class RunningFileSystem implements AutoCloseable {
         sync.start(new CorosyncConfGuard(
                 options.corosyncConf(), node.name(), connection, new ConfigurationSync.StatusKeys(thread), log));
         connection.start();
-        return new RunningFileSystem(log, database, thread, connection, sync, failure);
+        return new RunningFileSystem(log, database, commitFile, thread, connection, sync, failure);
+    }
+
+    private static CommitLog openCommitLog(CommitLogFile file, Tree tree, boolean isNew, boolean local)
+            throws StartFailure {
+        try {
+            if (isNew) {
+                file.delete();
+            }
+            CommitLog commits = CommitLog.open(tree, file);
+            if (local && isConfigured(tree)) {
+                commits.enterLocalMode(ThreadLocalRandom.current().nextLong(), stamp().localSeconds());
+            }
+            return commits;
+        } catch (StoreException e) {
+            throw new StartFailure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static boolean isConfigured(Tree tree) {
+        Entry entry = tree.find(ConfigurationSync.COROSYNC_CONF);
+        return entry != null && !entry.isDirectory();
     }
 
     private static @Nullable String sockets(PmxcfsOptions options) {
@@ -262,8 +306,7 @@ final class RunningFileSystem implements AutoCloseable {
     }
 
     private static boolean isOfCluster(Tree tree, boolean local, LogOutput log) {
-        Entry entry = tree.find(ConfigurationSync.COROSYNC_CONF);
-        boolean configured = entry != null && !entry.isDirectory();
+        boolean configured = isConfigured(tree);
         if (configured && local) {
             log.log(Domain.MAIN, Level.NOTICE, "forcing local mode (although corosync.conf exists)");
         } else if (!configured) {
@@ -331,6 +374,11 @@ final class RunningFileSystem implements AutoCloseable {
         sync.close();
         if (samples != null) {
             samples.close();
+        }
+        try {
+            commitFile.close();
+        } catch (StoreException e) {
+            log.log(Domain.DATABASE, Level.CRIT, String.valueOf(e.getMessage()));
         }
         try {
             database.close();

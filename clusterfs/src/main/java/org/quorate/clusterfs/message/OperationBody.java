@@ -35,6 +35,11 @@ public final class OperationBody {
 
     private OperationBody() {}
 
+    /** Returns whether messages of this subtype carry an operation. */
+    public static boolean isSubtype(int subtype) {
+        return subtype >= WRITE && subtype <= UNLOCK;
+    }
+
     /** The subtype of the message that carries it. */
     public static int subtype(Operation operation) {
         return switch (operation) {

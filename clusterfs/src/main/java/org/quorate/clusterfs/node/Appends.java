@@ -24,33 +24,34 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * Appends in a group whose messages can only write at an offset, while nobody knows where a file will end when his message gets its
+ * Appends in a mixed group, whose messages can only write at an offset, while nobody knows where a file will end when his message gets its
  * place. So those who append to a file take turns: each announces it, and writes when all that were announced before are done.
  *
  * <p>An announcement, and the word that one is done, is a write of nothing, far beyond the limit of files: every node refuses it
  * without a trace, those of the original too. They take no turns; what one of them writes while an append is under way is brought
  * behind it or before it ({@link IntendedContent}).
+ *
+ * <p>A turn is never taken from a process that is still a member. It would write at its old offset when it continues, and nothing can make
+ * pmxcfs refuse that write.
  */
 final class Appends {
     /** Offsets with which an append is announced, with a number that is the sender's own. */
     private static final int ANNOUNCED = 1 << 30;
     /** The sender's with this number is done. */
     private static final int DONE = ANNOUNCED | 1 << 28;
-    /** The first, if it has this number, is passed over: its process does nothing. */
+    /** Earlier releases send this to take the first turn, if it has this number, from a process that has stalled. */
     private static final int PASSED_OVER = ANNOUNCED | 2 << 28;
 
     private static final int NUMBERS = (1 << 28) - 1;
 
-    /** Who has the turn for longer is passed over by those who wait. */
-    private static final long LONGEST_TURN_SECONDS = 5;
+    /** Sends an append without a turn, if the group is no longer known to be mixed. */
+    @FunctionalInterface
+    interface AtomicAppend {
+        /** Returns whether it has taken the append, and will answer the caller. */
+        boolean offer(TreePath path, byte[] data, Consumer<Result> caller);
+    }
 
     private record Turn(ProcessId holder, int number) {}
-
-    /** Of one file, in the group's order. */
-    private static final class Turns {
-        final Deque<Turn> waiting = new ArrayDeque<>();
-        long firstSince;
-    }
 
     /** Of a caller on this node. */
     private static final class Append {
@@ -81,7 +82,10 @@ final class Appends {
     private final BiConsumer<Operation, Consumer<Result>> group;
     private final long answerWithin;
 
-    private final Map<TreePath, Turns> files = new HashMap<>();
+    private final AtomicAppend atomic;
+
+    /** The turns of each file, in the group's order. */
+    private final Map<TreePath, Deque<Turn>> files = new HashMap<>();
     /** By number. */
     private final Map<Integer, Append> own = new LinkedHashMap<>();
     /** Turns that nobody here needs any more, until everybody has heard it. */
@@ -101,9 +105,10 @@ final class Appends {
      * @param group has a change applied by all, and tells its result
      * @param answerWithin seconds after which a caller hears EBUSY
      */
-    Appends(Tree tree, BiConsumer<Operation, Consumer<Result>> group, long answerWithin) {
+    Appends(Tree tree, BiConsumer<Operation, Consumer<Result>> group, AtomicAppend atomic, long answerWithin) {
         this.tree = tree;
         this.group = group;
+        this.atomic = atomic;
         this.answerWithin = answerWithin;
     }
 
@@ -175,11 +180,11 @@ final class Appends {
     }
 
     private void turnDelivered(TreePath path, int kind, Turn turn) {
-        Turns turns = files.get(path);
+        Deque<Turn> turns = files.get(path);
         switch (kind) {
             case ANNOUNCED -> announced(path, turn);
             case PASSED_OVER -> {
-                Turn first = turns == null ? null : turns.waiting.peek();
+                Turn first = turns == null ? null : turns.peek();
                 if (first != null && first.number() == turn.number()) {
                     giveBack(path, first);
                 }
@@ -189,12 +194,9 @@ final class Appends {
     }
 
     private void announced(TreePath path, Turn turn) {
-        Turns turns = files.computeIfAbsent(path, each -> new Turns());
-        if (turns.waiting.isEmpty()) {
-            turns.firstSince = now;
-        }
-        if (!turns.waiting.contains(turn)) {
-            turns.waiting.add(turn);
+        Deque<Turn> turns = files.computeIfAbsent(path, each -> new ArrayDeque<>());
+        if (!turns.contains(turn)) {
+            turns.add(turn);
         }
     }
 
@@ -209,17 +211,16 @@ final class Appends {
         if (turn.holder().equals(self)) {
             givenBack.remove(turn.number());
         }
-        Turns turns = files.get(path);
-        if (turns != null && turns.waiting.remove(turn)) {
-            turns.firstSince = now;
+        Deque<Turn> turns = files.get(path);
+        if (turns != null && turns.remove(turn)) {
             goOn(path);
         }
     }
 
     /** Writes if it is this node's turn. */
     private void goOn(TreePath path) {
-        Turns turns = files.get(path);
-        Turn first = turns == null ? null : turns.waiting.peek();
+        Deque<Turn> turns = files.get(path);
+        Turn first = turns == null ? null : turns.peek();
         if (first == null) {
             files.remove(path);
         } else if (first.holder().equals(self)) {
@@ -233,8 +234,18 @@ final class Appends {
                     });
                 }
             } else if (append.isWaiting()) {
-                write(first.number(), append, Operation.Write.atEnd(path, tree.find(path), append.data));
+                begin(first.number(), append);
             }
+        }
+    }
+
+    private void begin(int number, Append append) {
+        // The others take no turns once the last member that needs them has left.
+        if (atomic.offer(append.path, append.data, append.caller)) {
+            own.remove(number);
+            goOn(append.path);
+        } else {
+            write(number, append, Operation.Write.atEnd(append.path, tree.find(append.path), append.data));
         }
     }
 
@@ -298,11 +309,7 @@ final class Appends {
             // others begin elsewhere, so that a number alone nearly always tells whose it is
             lastNumber = ((process.nodeId() * 31 + process.pid()) * 0x9E3779B1) >>> 4;
         }
-        files.values().forEach(turns -> {
-            if (turns.waiting.removeIf(turn -> !present.contains(turn.holder()))) {
-                turns.firstSince = now;
-            }
-        });
+        files.values().forEach(turns -> turns.removeIf(turn -> !present.contains(turn.holder())));
         if (somebodyJoined) {
             Map<Integer, Append> announced = new LinkedHashMap<>(own);
             announced.values().removeIf(append -> !append.isAnnounced);
@@ -319,26 +326,6 @@ final class Appends {
         List.copyOf(files.keySet()).forEach(this::goOn);
     }
 
-    /**
-     * Has a process that hangs lose its turn. Not so if the whole group had to wait: what that process has sent by now comes before the
-     * answer to a first message.
-     */
-    private void passOver(TreePath path) {
-        Turns turns = files.get(path);
-        if (turns == null) {
-            return;
-        }
-        Turn first = turns.waiting.peek();
-        if (first != null && !first.holder().equals(self) && now - turns.firstSince > LONGEST_TURN_SECONDS) {
-            turns.firstSince = now;
-            tell(path, DONE, result -> {
-                if (files.get(path) == turns && first.equals(turns.waiting.peek())) {
-                    tell(path, PASSED_OVER | first.number(), passed -> {});
-                }
-            });
-        }
-    }
-
     /** Who waits for a turn need not wait any more. */
     void quorumLost() {
         List<Append> waiting = new ArrayList<>();
@@ -348,11 +335,6 @@ final class Appends {
 
     /** About once a second. */
     void tick() {
-        List.copyOf(own.values()).stream()
-                .filter(Append::isWaiting)
-                .map(append -> append.path)
-                .distinct()
-                .forEach(this::passOver);
         List<Append> expired = new ArrayList<>();
         Iterator<Append> each = own.values().iterator();
         while (each.hasNext()) {

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.Authority;
+import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Group;
@@ -28,10 +31,15 @@ import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreeArchive;
 import org.quorate.clusterfs.tree.TreePath;
 
 /** Changes through the group, while the node is quorate. Belongs to one thread. */
 public final class ClusterWriting implements Writing {
+    private final Tree tree;
+    private final CommitLog commits;
+    private final TreeArchive archive;
+    private final QuorumGate gate = new QuorumGate(this::quorumDecided);
     private final NodeStatus status;
     private final Admission admission;
     private final TreeReplication replicatedTree;
@@ -45,54 +53,75 @@ public final class ClusterWriting implements Writing {
 
     private @Nullable ProcessId self;
     private boolean quorate;
-    private VoteRule votes = VoteRule.ANY;
 
     /**
      * A node that has not heard of its cluster yet.
      *
+     * @param commits the commit log of the tree
+     * @param archive keeps the tree if it loses a merge
      * @param address of this node, as others show it
      * @param confListener hears of changes of the tree's {@code corosync.conf}
      * @param clock asked at each input
      */
     public ClusterWriting(
             Tree tree,
+            CommitLog commits,
+            TreeArchive archive,
             NodeStatus status,
             String address,
             TreeReplication.CorosyncConfListener confListener,
             Settings settings,
             Supplier<Now> clock,
             LogSink log) {
+        this.tree = tree;
+        this.commits = commits;
+        this.archive = archive;
         this.status = status;
         this.admission = new Admission(tree);
         this.settings = settings;
         this.clock = clock;
         this.log = log;
         this.replicatedTree = new TreeReplication(tree, new Votes(), confListener, log);
-        this.appends = new Appends(tree, this::change, settings.answerWithin());
+        this.appends = new Appends(tree, this::change, this::appendUnlessMixed, settings.answerWithin());
         replicatedTree.tellDeliveries(appends::delivering);
         applications.put(Group.DCDB, replicatedTree);
         applications.put(Group.KVSTORE, new StatusReplication(status, address, log));
     }
 
+    /** The quorum of the ring in which the group's present events happened. */
     private final class Votes implements Quorum {
         @Override
         public boolean isQuorate() {
-            return quorate;
+            return gate.current().quorate();
+        }
+
+        @Override
+        public Authority authority(List<ProcessId> members) {
+            return isQuorate() ? rule().authority(members) : Authority.NONE;
+        }
+
+        @Override
+        public boolean isInEveryQuorum(List<ProcessId> members) {
+            return rule().isInEveryQuorum(members);
+        }
+
+        private VoteRule rule() {
+            return gate.current().rule();
         }
 
         @Override
         public boolean holdsWith(List<ProcessId> members) {
-            return votes.holdsWith(members);
+            return rule().holdsWith(members);
         }
 
         @Override
         public List<Integer> missing(List<ProcessId> members) {
-            return votes.missing(members);
+            return rule().missing(members);
         }
 
         @Override
         public List<Integer> absent(List<ProcessId> members) {
-            return votes.absent(members);
+            return rule().absent(members);
         }
     }
 
@@ -109,6 +138,8 @@ public final class ClusterWriting implements Writing {
     @Override
     public void change(Operation operation, Consumer<Result> caller) {
         switch (admission.decide(operation, quorate)) {
+            case Admission.Send(List<Operation> _, Operation.Write write)
+            when write.isAtomicAppend() -> caller.accept(Result.refused(Errno.EFBIG));
             case Admission.Answer(Result result) -> caller.accept(result);
             case Admission.Send(List<Operation> ahead, Operation awaited) -> {
                 ahead.forEach(each -> send(each, result -> {}));
@@ -119,6 +150,43 @@ public final class ClusterWriting implements Writing {
 
     @Override
     public void append(TreePath path, byte[] data, Consumer<Result> caller) {
+        if (!mayBeSafe()) {
+            appendInTurn(path, data, caller);
+            return;
+        }
+        appendAtomically(path, data, result -> {
+            // The group has turned out to be mixed, and every member has refused the message.
+            if (result.errno() == Errno.EFBIG && !mayBeSafe()) {
+                appendInTurn(path, data, caller);
+            } else {
+                caller.accept(result);
+            }
+        });
+    }
+
+    private boolean appendUnlessMixed(TreePath path, byte[] data, Consumer<Result> caller) {
+        boolean isUnmixed = mayBeSafe();
+        if (isUnmixed) {
+            append(path, data, caller);
+        }
+        return isUnmixed;
+    }
+
+    private boolean mayBeSafe() {
+        Replication files = replications.get(Group.DCDB);
+        return files == null || files.mayBeSafe();
+    }
+
+    private void appendAtomically(TreePath path, byte[] data, Consumer<Result> caller) {
+        if (admission.decide(Operation.Write.atEnd(path, tree.find(path), data), quorate)
+                instanceof Admission.Answer(Result refusal)) {
+            caller.accept(refusal);
+        } else {
+            send(Operation.Write.atomicAppend(path, data), caller);
+        }
+    }
+
+    private void appendInTurn(TreePath path, byte[] data, Consumer<Result> caller) {
         appends.setTime(clock.get().elapsed());
         appends.append(path, data, caller);
     }
@@ -180,7 +248,10 @@ public final class ClusterWriting implements Writing {
         connections.forEach((group, connection) -> {
             Application application = applications.get(group);
             if (application != null) {
-                Replication replication = new Replication(group, process, application, connection, log, settings);
+                Replication replication = group == Group.DCDB
+                        ? Replication.withCommitLog(
+                                process, replicatedTree, commits, archive, connection, log, settings)
+                        : new Replication(group, process, application, connection, log, settings);
                 Replication before = replications.put(group, replication);
                 if (before != null) {
                     before.end();
@@ -190,30 +261,74 @@ public final class ClusterWriting implements Writing {
         });
     }
 
-    /** The engine says whether this partition may write. */
-    public void quorumChanged(boolean now, VoteRule rule) {
-        votes = rule;
+    /**
+     * The engine says whether a ring may write.
+     *
+     * @param ring {@link RingId#NONE} if the engine has no quorum provider, or no ring yet
+     */
+    public void quorumChanged(RingId ring, boolean now, VoteRule rule) {
+        boolean wasQuorate = quorate;
+        // The events that the gate lets go may make callers send more.
+        show(now);
+        gate.verdict(new QuorumGate.Verdict(ring, now, rule));
+        answerIfLost(wasQuorate);
+    }
+
+    private void quorumDecided() {
+        Replication files = replications.get(Group.DCDB);
+        if (files != null) {
+            files.quorumDecided(clock.get());
+        }
+    }
+
+    private void show(boolean now) {
         if (now != quorate) {
             quorate = now;
             log.log(Domain.STATUS, Level.NOTICE, now ? "node has quorum" : "node lost quorum");
-            Replication files = replications.get(Group.DCDB);
-            if (!now && files != null) {
-                files.quorumLost(clock.get());
-                appends.quorumLost();
-            }
+        }
+    }
+
+    private void answerIfLost(boolean wasQuorate) {
+        Replication files = replications.get(Group.DCDB);
+        if (wasQuorate && !quorate && files != null) {
+            files.quorumLost(clock.get());
+            appends.quorumLost();
         }
     }
 
     /** Nobody says any more. */
     public void quorumUnknown() {
-        quorumChanged(false, votes);
+        boolean wasQuorate = quorate;
+        show(false);
+        gate.engineLost();
+        answerIfLost(wasQuorate);
     }
 
     public void clusterChanged(ClusterInformation information) {
         status.clusterChanged(information);
     }
 
+    /** A group's following events happen in this ring. It is told after the changes of members that the ring brought, and after a join. */
+    public void ringChanged(Group group, RingId ring) {
+        if (group == Group.DCDB) {
+            gate.ringChanged(ring);
+        }
+    }
+
+    /** The status group needs no quorum, so its events never wait. */
+    private void event(Group group, Runnable event) {
+        if (group == Group.DCDB) {
+            gate.event(event);
+        } else {
+            event.run();
+        }
+    }
+
     public void membersChanged(Group group, List<ProcessId> members, boolean somebodyJoined) {
+        event(group, () -> changeMembers(group, members, somebodyJoined));
+    }
+
+    private void changeMembers(Group group, List<ProcessId> members, boolean somebodyJoined) {
         Replication replication = replications.get(group);
         if (replication != null) {
             replication.configurationChanged(members, somebodyJoined, clock.get());
@@ -230,7 +345,7 @@ public final class ClusterWriting implements Writing {
     public void delivered(Group group, ProcessId sender, byte[] message) {
         Replication replication = replications.get(group);
         if (replication != null) {
-            replication.deliver(sender, message, clock.get());
+            event(group, () -> replication.deliver(sender, message, clock.get()));
         }
     }
 
@@ -240,6 +355,7 @@ public final class ClusterWriting implements Writing {
             replication.connectionLost(clock.get());
         }
         if (group == Group.DCDB) {
+            gate.groupLost();
             appends.left();
         }
     }

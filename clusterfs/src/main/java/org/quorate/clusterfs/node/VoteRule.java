@@ -4,18 +4,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.clusterfs.commit.Authority;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.status.ClusterInformation;
 
 /**
- * How many votes running file systems need to write, while the ring is quorate.
+ * What the votes of a group's members mean for writing, while the ring is quorate.
  *
  * @param needed 0 if any members will do
  * @param votes by node id; nodes that are not named have 1
+ * @param count how the engine arrives at quorum
  */
-public record VoteRule(int needed, Map<Integer, Integer> votes) {
+public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
+
+    /**
+     * The engine's count of votes.
+     *
+     * @param expected the highest expected votes of a node in the ring
+     * @param present the votes of the ring, with those of a QDevice that votes for it
+     * @param device the votes of a QDevice, cast or not
+     */
+    public record Count(int expected, int present, int device, Policy policy) {
+        /** Nothing is known, so no group but the whole one is trusted to keep a change. */
+        public static final Count UNKNOWN = new Count(0, 0, 0, Policy.SHRINKING);
+    }
+
+    /** What besides a majority of the configured votes can make a partition quorate. */
+    public enum Policy {
+        /** Nothing can. */
+        MAJORITY,
+        /** A tie breaker can, or a QDevice with {@code master_wins}. */
+        TIE_BREAKER,
+        /** The quorum may fall by itself: with {@code two_node}, {@code last_man_standing} or {@code allow_downscale}. */
+        SHRINKING
+    }
+
     /** Nothing is known of the nodes. */
-    public static final VoteRule ANY = new VoteRule(0, Map.of());
+    public static final VoteRule ANY = new VoteRule(0, Map.of(), Count.UNKNOWN);
 
     private static final int DEFAULT = 1;
 
@@ -39,7 +64,42 @@ public record VoteRule(int needed, Map<Integer, Integer> votes) {
                 needed,
                 cluster.nodes().stream()
                         .collect(Collectors.toMap(
-                                ClusterInformation.Node::nodeId, ClusterInformation.Node::votes, (a, b) -> b)));
+                                ClusterInformation.Node::nodeId, ClusterInformation.Node::votes, (a, b) -> b)),
+                Count.UNKNOWN);
+    }
+
+    public VoteRule counted(Count next) {
+        return new VoteRule(needed, votes, next);
+    }
+
+    /** Returns the right by which these members write in a quorate ring. */
+    public Authority authority(List<ProcessId> members) {
+        if (!holdsWith(members)) {
+            return Authority.NONE;
+        }
+        if (2 * configuredVotes(members) > total()) {
+            return Authority.MAJORITY;
+        }
+        long all = total() + count.device();
+        boolean isForced = count.policy() != Policy.SHRINKING && count.expected() < all && 2L * count.present() <= all;
+        return isForced ? Authority.FORCED : Authority.QUORUM;
+    }
+
+    /** Returns whether no partition can be quorate without the node of one of these members, unless an operator lowers the votes. */
+    public boolean isInEveryQuorum(List<ProcessId> members) {
+        return count.policy() == Policy.MAJORITY && 2 * configuredVotes(members) > total() + count.device();
+    }
+
+    private long total() {
+        return votes.values().stream().mapToLong(Integer::longValue).sum();
+    }
+
+    private long configuredVotes(List<ProcessId> members) {
+        return members.stream()
+                .map(ProcessId::nodeId)
+                .distinct()
+                .mapToLong(node -> votes.getOrDefault(node, 0))
+                .sum();
     }
 
     /** Whether the nodes of these processes would be quorate by themselves. */

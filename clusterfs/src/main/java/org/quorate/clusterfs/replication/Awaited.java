@@ -14,15 +14,19 @@ final class Awaited {
 
     static String by(StateMachine machine, Application application) {
         Members members = machine.members();
+        List<ProcessId> awaited = machine.policy().awaited();
         return switch (machine.mode()) {
             case START -> "the cluster engine has not let this node into the group yet";
             case START_SYNC ->
                 machine.isCollecting()
-                        ? "no state has come from " + joined(members.silent()) + RESTART
+                        ? "no state has come from " + joined(awaited.isEmpty() ? members.silent() : awaited) + RESTART
                         : "no sync request has come from " + members.all().getFirst() + RESTART;
             case UPDATE -> updates(machine, application.leader(), List.of(machine.self()));
             case SYNCED -> {
-                if (machine.maySend()) {
+                if (!awaited.isEmpty() && !awaited.contains(machine.self())) {
+                    yield "no acknowledgement has come from " + joined(awaited) + RESTART;
+                }
+                if (machine.maySend() || !awaited.isEmpty()) {
                     yield "the ring does not deliver messages";
                 }
                 yield members.areAllSynced()

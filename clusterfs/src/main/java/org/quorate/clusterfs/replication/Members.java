@@ -32,6 +32,10 @@ final class Members {
         return List.copyOf(members.keySet());
     }
 
+    boolean isAlone() {
+        return members.size() == 1;
+    }
+
     int lowestNodeId() {
         return members.firstKey().nodeId();
     }

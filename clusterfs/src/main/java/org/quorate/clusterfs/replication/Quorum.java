@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.replication;
 
 import java.util.List;
+import org.quorate.clusterfs.commit.Authority;
 import org.quorate.clusterfs.message.ProcessId;
 
 /** What the votes of nodes say about writing. */
@@ -16,6 +17,16 @@ public interface Quorum {
      */
     default boolean holdsWith(List<ProcessId> members) {
         return true;
+    }
+
+    /** Returns the right by which these members may write now. */
+    default Authority authority(List<ProcessId> members) {
+        return isQuorate() && holdsWith(members) ? Authority.QUORUM : Authority.NONE;
+    }
+
+    /** Returns whether no partition can be quorate without the node of one of these members, unless an operator lowers the votes. */
+    default boolean isInEveryQuorum(List<ProcessId> members) {
+        return false;
     }
 
     /** Node ids of who has votes besides these, as far as they are known; ascending. For people. */

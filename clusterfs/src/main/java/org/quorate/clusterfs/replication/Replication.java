@@ -2,13 +2,16 @@ package org.quorate.clusterfs.replication;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.TreeArchive;
 
 /**
  * A node's part in one of the two groups (spec 60 §4): joins, joins again after it had to leave, and answers callers. Inputs are
@@ -29,7 +32,7 @@ public final class Replication {
     private long lastTry;
 
     /**
-     * A member that is not in its group yet.
+     * Makes a member that applies each message on delivery, as pmxcfs does. It is not in its group yet.
      *
      * @param self nodeid and pid that the group shows for this process
      */
@@ -40,11 +43,56 @@ public final class Replication {
             GroupConnection connection,
             LogSink log,
             Settings settings) {
+        this(
+                group,
+                self,
+                application,
+                connection,
+                log,
+                settings,
+                machine -> DeliveryPolicy.agreed(machine, application));
+    }
+
+    /**
+     * Makes a member of the tree's group that applies a change only when it is committed, if all other members do the same.
+     *
+     * @param archive keeps this node's tree if it loses a merge
+     */
+    public static Replication withCommitLog(
+            ProcessId self,
+            TreeReplication files,
+            CommitLog commits,
+            TreeArchive archive,
+            GroupConnection connection,
+            LogSink log,
+            Settings settings) {
+        return new Replication(
+                Group.DCDB,
+                self,
+                files,
+                connection,
+                log,
+                settings,
+                machine -> new SafeDelivery(machine, files, commits, archive));
+    }
+
+    private Replication(
+            Group group,
+            ProcessId self,
+            Application application,
+            GroupConnection connection,
+            LogSink log,
+            Settings settings,
+            Function<StateMachine, DeliveryPolicy> policy) {
         this.group = group;
         this.connection = connection;
         this.settings = settings;
         this.application = application;
-        this.machine = new StateMachine(group, self, application, connection, new Owner(), log, settings);
+        this.machine = new StateMachine(group, self, application, connection, new Owner(), log, settings, policy);
+    }
+
+    private boolean mayJoin() {
+        return machine.policy().mayJoin() && application.mayJoin();
     }
 
     private void setTime(Now time) {
@@ -57,7 +105,7 @@ public final class Replication {
         setTime(time);
         machine.verifier().start(time);
         lastTry = now.elapsed();
-        if (application.mayJoin()) {
+        if (mayJoin()) {
             tryToJoin();
         }
     }
@@ -86,7 +134,7 @@ public final class Replication {
     /** The cluster engine is within reach again: the group is joined without the pause after a failure. */
     public void connectionRestored(Now time) {
         setTime(time);
-        if (!joined && !machine.mode().isFinal() && application.mayJoin()) {
+        if (!joined && !machine.mode().isFinal() && mayJoin()) {
             tryToJoin();
         }
     }
@@ -94,6 +142,20 @@ public final class Replication {
     /** Another takes its place: whoever waits for this one waits for nothing. */
     public void end() {
         calls.abort();
+    }
+
+    /** The engine has given its verdict for the group's ring, or has changed it. */
+    public void quorumDecided(Now time) {
+        setTime(time);
+        if (joined) {
+            machine.policy().quorumChanged();
+            leaveIfOut();
+        }
+    }
+
+    /** Returns false if the group is known to have a member that applies changes on delivery. */
+    public boolean mayBeSafe() {
+        return machine.policy().mayBeSafe();
     }
 
     /** Quorum was lost: who waits for it need not wait any longer. */
@@ -125,7 +187,7 @@ public final class Replication {
         setTime(time);
         if (!joined && !machine.mode().isFinal() && now.elapsed() - lastTry > settings.rejoinAfter()) {
             lastTry = now.elapsed();
-            if (application.mayJoin()) {
+            if (mayJoin()) {
                 tryToJoin();
             }
         }
@@ -138,6 +200,7 @@ public final class Replication {
         }
         if (joined) {
             machine.verifier().tick(time);
+            machine.policy().tick();
         }
         leaveIfOut();
     }
@@ -182,7 +245,7 @@ public final class Replication {
         machine.configurationChanged(present, somebodyJoined);
         if (machine.mode().isOut() && !present.contains(machine.self())) {
             endConnection();
-            if (machine.mode() == Mode.LEAVE && machine.verifier().takeMending() && application.mayJoin()) {
+            if (machine.mode() == Mode.LEAVE && machine.verifier().takeMending() && mayJoin()) {
                 tryToJoin();
             }
         }

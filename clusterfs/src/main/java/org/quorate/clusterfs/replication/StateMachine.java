@@ -5,11 +5,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.Epoch;
+import org.quorate.clusterfs.message.Extension;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.ProcessId;
@@ -42,7 +44,13 @@ final class StateMachine {
     private final Verifier verifier;
     private final View view = new View();
 
+    private final DeliveryPolicy policy;
+
     private Mode mode = Mode.START;
+
+    /** The exchange of a member that is alone is not logged, because pmxcfs has none. */
+    private Mode loggedMode = Mode.START;
+
     private Now now = new Now(0, 0);
     private Epoch epoch = Epoch.NONE;
     private int epochCounter;
@@ -56,7 +64,8 @@ final class StateMachine {
             GroupConnection connection,
             Owner owner,
             LogSink log,
-            Settings settings) {
+            Settings settings,
+            Function<StateMachine, DeliveryPolicy> policy) {
         this.group = group;
         this.self = self;
         this.application = application;
@@ -64,6 +73,19 @@ final class StateMachine {
         this.owner = owner;
         this.log = log;
         this.verifier = new Verifier(this, application, settings);
+        this.policy = policy.apply(this);
+    }
+
+    DeliveryPolicy policy() {
+        return policy;
+    }
+
+    Epoch epoch() {
+        return epoch;
+    }
+
+    Application.Group view() {
+        return view;
     }
 
     void setTime(Now time) {
@@ -96,7 +118,10 @@ final class StateMachine {
      * of them are there to keep it.
      */
     boolean maySend() {
-        return mode == Mode.SYNCED && members.areAllSynced() && application.isAcknowledged(members.all());
+        return mode == Mode.SYNCED
+                && members.areAllSynced()
+                && application.isAcknowledged(members.all())
+                && policy.maySend();
     }
 
     boolean isCollecting() {
@@ -110,6 +135,7 @@ final class StateMachine {
     /** Begins anew, as a process that is joining. */
     void restart() {
         held.take();
+        policy.membersChanged();
         setMode(Mode.START);
     }
 
@@ -119,6 +145,7 @@ final class StateMachine {
         isCollecting = false;
         verifier.reset();
         held.dropSyncQueue();
+        policy.membersChanged();
         if (mode.isOut()) {
             return;
         }
@@ -143,9 +170,8 @@ final class StateMachine {
     }
 
     private void begin(List<ProcessId> present, boolean somebodyJoined) {
-        if (present.size() == 1) {
-            members.setAllSynced();
-            becomeSynced();
+        if (present.size() == 1 && !policy.exchangesAlone()) {
+            syncAlone();
             return;
         }
         if (somebodyJoined && held.size() > 0 && !resend()) {
@@ -156,6 +182,38 @@ final class StateMachine {
         setMode(Mode.START_SYNC);
         if (members.lowestNodeId() == self.nodeId() && !sendExchange(Message.SYNC_START, new byte[0])) {
             log(Level.CRIT, "failed to send SYNC_START message");
+            leave();
+        }
+    }
+
+    /** A member that is alone has nobody to compare its state with. */
+    void syncAlone() {
+        members.setAllSynced();
+        policy.adoptLeader();
+        becomeSynced();
+    }
+
+    /** Asks for a new exchange among the same members. Only for a group for which {@link DeliveryPolicy#mayRestartExchange} holds. */
+    void restartExchange() {
+        if (!mode.isOut()) {
+            Epoch next = new Epoch(++epochCounter, now.clock(), self);
+            send(new Message.Exchange(Message.SYNC_START, group.protocolVersion(), now.clock(), next, new byte[0])
+                    .encode());
+        }
+    }
+
+    void sendState(byte[] state) {
+        if (!sendExchange(Message.STATE, state)) {
+            leave();
+        }
+    }
+
+    void sendExtension(int type, byte[] body) {
+        send(new Extension(type, epoch, body).encode(now.clock()));
+    }
+
+    private void send(byte[] message) {
+        if (!connection.multicast(message)) {
             leave();
         }
     }
@@ -207,16 +265,25 @@ final class StateMachine {
             case Decoded.Value<Message>(Message.Normal message) ->
                 receiveNormal(new HeldMessages.Held(sender, message, bytes));
             case Decoded.Value<Message>(Message.Exchange message) -> {
-                if (message.type() == Message.SYNC_START || message.epoch().equals(epoch)) {
+                if (Extension.isIn(message)) {
+                    receiveExtension(sender, Extension.of(message));
+                } else if (message.type() == Message.SYNC_START
+                        || message.epoch().equals(epoch)) {
                     receiveExchange(sender, message);
                 }
             }
         }
     }
 
+    private void receiveExtension(ProcessId sender, Extension message) {
+        if (message.epoch().equals(epoch)) {
+            policy.extensionReceived(sender, message);
+        }
+    }
+
     private void receiveNormal(HeldMessages.Held message) {
         if (mode == Mode.SYNCED) {
-            apply(message);
+            policy.deliver(message);
         } else if (!members.contains(message.sender())) {
             log(Level.CRIT, "dfsm_node_info_lookup failed");
             leave();
@@ -235,18 +302,34 @@ final class StateMachine {
     /** Without quorum own messages that are held back are not waited for: nobody knows what becomes of them. */
     void giveUpHeld() {
         held.from(self).forEach(message -> owner.applied(message.message().count(), Result.refused(Errno.EBUSY)));
+        policy.giveUp();
     }
 
-    private void apply(HeldMessages.Held message) {
+    /** Applies a message without waiting until other members have it. */
+    void applyNow(HeldMessages.Held message) {
         Delivery delivery = application.deliver(message.sender(), message.message(), view);
-        if (message.sender().equals(self)) {
-            boolean isKept = !delivery.result().isOk() || application.isAcknowledged(members.synced());
-            owner.applied(message.message().count(), isKept ? delivery.result() : Result.refused(Errno.EBUSY));
-        }
+        boolean isKept = !delivery.result().isOk() || application.isAcknowledged(members.synced());
+        answer(message, isKept ? delivery.result() : Result.refused(Errno.EBUSY));
         end(delivery.next());
     }
 
-    private void end(Delivery.Next next) {
+    /** Answers the caller of a message, if this member has sent it. */
+    void answer(HeldMessages.Held message, Result result) {
+        if (message.sender().equals(self)) {
+            answer(message.message().count(), result);
+        }
+    }
+
+    void answer(long count, Result result) {
+        owner.applied(count, result);
+    }
+
+    /** Sends what callers had to wait with, if that is possible now. */
+    void sendWaiting() {
+        owner.maySend();
+    }
+
+    void end(Delivery.Next next) {
         switch (next) {
             case CONTINUE -> {}
             case REJOIN -> leave();
@@ -258,6 +341,13 @@ final class StateMachine {
     }
 
     private void receiveExchange(ProcessId sender, Message.Exchange message) {
+        if (message.type() == Message.SYNC_START && mode != Mode.START_SYNC && policy.mayRestartExchange()) {
+            verifier.reset();
+            held.dropSyncQueue();
+            application.dropExchange();
+            members.reset(members.all());
+            setMode(Mode.START_SYNC);
+        }
         switch (mode) {
             case SYNCED -> receiveSynced(sender, message);
             case START_SYNC -> receiveCollecting(sender, message);
@@ -274,6 +364,7 @@ final class StateMachine {
             case Message.UPDATE_COMPLETE -> {
                 members.setAllSynced();
                 deliverHeld();
+                allSynced();
                 owner.maySend();
                 verifier.exchangeEnded();
             }
@@ -292,16 +383,16 @@ final class StateMachine {
     }
 
     private void startCollecting(ProcessId sender, Message.Exchange message) {
-        if (sender.nodeId() != members.lowestNodeId()) {
+        if (sender.nodeId() != members.lowestNodeId() && !policy.mayRestartExchange()) {
             log(Level.CRIT, "ignore sync request from wrong member " + sender);
         }
         epoch = message.epoch();
         isCollecting = true;
-        log(Level.NOTICE, "received sync request (epoch %s/%08X)".formatted(epoch.maker(), epoch.number()));
-        members.dropStates();
-        if (!sendExchange(Message.STATE, application.state())) {
-            leave();
+        if (!members.isAlone()) {
+            log(Level.NOTICE, "received sync request (epoch %s/%08X)".formatted(epoch.maker(), epoch.number()));
         }
+        members.dropStates();
+        policy.exchangeBegins();
     }
 
     private void collect(ProcessId sender, byte[] state) {
@@ -316,7 +407,8 @@ final class StateMachine {
             return;
         }
         members.setState(sender, state);
-        if (!members.haveAllStates()) {
+        policy.stateReceived(sender, state);
+        if (mode.isOut() || !members.haveAllStates()) {
             return;
         }
         log(Level.NOTICE, "received all states");
@@ -329,6 +421,7 @@ final class StateMachine {
         members.setSynced(synced.get());
         if (members.isSynced(self)) {
             application.dropExchange();
+            policy.adoptLeader();
             becomeSynced();
         } else {
             setMode(Mode.UPDATE);
@@ -343,30 +436,44 @@ final class StateMachine {
                     leave();
                 }
             }
-            case Message.UPDATE_COMPLETE -> {
-                Delivery.Next next = application.commitUpdates(view);
-                if (next != Delivery.Next.CONTINUE) {
-                    end(next);
-                    return;
-                }
-                members.setAllSynced();
-                setMode(Mode.SYNCED);
-                owner.maySend();
-                application.synced(view);
-                List<HeldMessages.Held> waiting = held.takeSyncQueue();
-                if (!waiting.isEmpty()) {
-                    log(Level.NOTICE, "dfsm_deliver_sync_queue: queue length " + waiting.size());
-                }
-                for (HeldMessages.Held each : waiting) {
-                    if (mode == Mode.SYNCED) {
-                        apply(each);
-                    }
-                }
-                deliverHeld();
-                application.dropExchange();
-                verifier.exchangeEnded();
-            }
+            case Message.UPDATE_COMPLETE -> takeOver();
             default -> receiveOutOfPlace(message);
+        }
+    }
+
+    private void takeOver() {
+        policy.prepareTakeover();
+        if (!mode.isOut()) {
+            end(application.commitUpdates(view));
+        }
+        if (!mode.isOut()) {
+            policy.adoptLeader();
+        }
+        if (mode.isOut()) {
+            return;
+        }
+        members.setAllSynced();
+        setMode(Mode.SYNCED);
+        owner.maySend();
+        application.synced(view);
+        List<HeldMessages.Held> waiting = held.takeSyncQueue();
+        if (!waiting.isEmpty()) {
+            log(Level.NOTICE, "dfsm_deliver_sync_queue: queue length " + waiting.size());
+        }
+        for (HeldMessages.Held each : waiting) {
+            if (mode == Mode.SYNCED) {
+                policy.deliver(each);
+            }
+        }
+        deliverHeld();
+        allSynced();
+        application.dropExchange();
+        verifier.exchangeEnded();
+    }
+
+    private void allSynced() {
+        if (mode == Mode.SYNCED && members.areAllSynced()) {
+            policy.allSynced();
         }
     }
 
@@ -381,12 +488,16 @@ final class StateMachine {
     }
 
     private void becomeSynced() {
+        if (mode.isOut()) {
+            return;
+        }
         if (mode != Mode.SYNCED) {
             setMode(Mode.SYNCED);
             owner.maySend();
             application.synced(view);
         }
         deliverHeld();
+        allSynced();
     }
 
     /** Messages of unsynced members wait on: until the update is complete, nobody knows what they are based on. */
@@ -401,7 +512,7 @@ final class StateMachine {
             } else if (!members.isSynced(each.sender()) || mode.isOut()) {
                 waiting.add(each);
             } else if (mode == Mode.SYNCED) {
-                apply(each);
+                policy.deliver(each);
             } else {
                 held.append(each);
             }
@@ -419,7 +530,10 @@ final class StateMachine {
             return;
         }
         mode = next;
-        log(next.level(), next.text());
+        if (next != loggedMode && !(next == Mode.START_SYNC && members.isAlone())) {
+            loggedMode = next;
+            log(next.level(), next.text());
+        }
     }
 
     void leave() {

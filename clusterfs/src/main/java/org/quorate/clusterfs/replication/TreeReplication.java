@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,14 @@ public final class TreeReplication implements Application {
         this.quorum = quorum;
         this.listener = listener;
         this.log = log;
+    }
+
+    Tree tree() {
+        return tree;
+    }
+
+    Quorum quorum() {
+        return quorum;
     }
 
     /** Has somebody hear of the changes that are delivered from now on. */
@@ -196,6 +205,22 @@ public final class TreeReplication implements Application {
         };
     }
 
+    /**
+     * Returns the last version that this tree can have in common with the leader's, if the leader's updates show that the two have diverged.
+     * A tree that is merely behind has every entry that the leader last changed at or before this tree's version.
+     */
+    OptionalLong divergence() {
+        if (ownIndex == null || !ownIndex.hasOwnEntries()) {
+            return OptionalLong.empty();
+        }
+        long version = tree.root().version();
+        return updates.stream()
+                .filter(entry -> Long.compareUnsigned(entry.version(), version) <= 0)
+                .filter(entry -> !entry.equals(tree.byInode(entry.inode())))
+                .mapToLong(entry -> entry.version() - 1)
+                .min();
+    }
+
     @Override
     public Delivery.Next commitUpdates(Group group) {
         log(Level.NOTICE, "update complete - trying to commit (got %d inode updates)".formatted(updates.size()));
@@ -219,7 +244,20 @@ public final class TreeReplication implements Application {
 
     @Override
     public Delivery deliver(ProcessId sender, Message.Normal message, Group group) {
-        if (message.subtype() < 1 || message.subtype() > 8) {
+        Delivery refusal = refuse(message, group.members());
+        return refusal != null
+                ? refusal
+                : apply(
+                        sender,
+                        OperationBody.decode(message.subtype(), message.body()).orThrow(),
+                        message.time(),
+                        group);
+    }
+
+    /** Returns what becomes of a delivered message that must not be applied; null if it may be. */
+    @Nullable
+    Delivery refuse(Message.Normal message, List<ProcessId> members) {
+        if (!OperationBody.isSubtype(message.subtype())) {
             log(Level.CRIT, "received unknown message type (msg_type == %d)".formatted(message.subtype()));
             return Delivery.rejoin(Errno.EIO);
         }
@@ -227,7 +265,7 @@ public final class TreeReplication implements Application {
             log(Level.CRIT, "received write while not quorate - trigger resync");
             return Delivery.rejoin(Errno.EPERM);
         }
-        if (!quorum.holdsWith(group.members())) {
+        if (!quorum.holdsWith(members)) {
             log(Level.NOTICE, "received write while most members are away - trigger resync");
             return Delivery.rejoin(Errno.EBUSY);
         }
@@ -236,11 +274,12 @@ public final class TreeReplication implements Application {
                 log(Level.CRIT, reason);
                 yield Delivery.rejoin(Errno.EIO);
             }
-            case Decoded.Value<Operation>(Operation operation) -> apply(sender, operation, message.time(), group);
+            case Decoded.Value<Operation> valid -> null;
         };
     }
 
-    private Delivery apply(ProcessId sender, Operation operation, int mtime, Group group) {
+    /** Applies a change that has passed {@link #refuse}. */
+    Delivery apply(ProcessId sender, Operation operation, int mtime, Group group) {
         long seconds = group.now().elapsed();
         if (operation instanceof Operation.UnlockRequest request
                 && group.lowestNodeId() == group.self().nodeId()

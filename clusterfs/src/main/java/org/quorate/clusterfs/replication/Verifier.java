@@ -96,11 +96,11 @@ final class Verifier {
     }
 
     private void take(ProcessId sender, Verification request, Epoch asked) {
-        Checksum checksum = application.checksum();
+        Checksum checksum = machine.policy().isHoldingBack() ? null : application.checksum();
         own = checksum;
         epoch = asked;
         id = request.id();
-        if (sender.equals(machine.self())) {
+        if (checksum != null && sender.equals(machine.self())) {
             machine.sendExchange(Message.VERIFY, new Verification(id, checksum).encode());
         }
     }

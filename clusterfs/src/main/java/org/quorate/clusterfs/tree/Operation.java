@@ -20,6 +20,18 @@ public sealed interface Operation {
      * @param truncate whether the file ends behind the written bytes
      */
     record Write(TreePath path, int offset, byte[] data, boolean truncate) implements Operation {
+        /** This offset is far beyond the limit of a file, so a node that does not know atomic appends refuses them with EFBIG. */
+        private static final int END_OF_FILE = 7 << 28;
+
+        /** Returns an append whose offset is chosen when it is applied. Only a group with commit logs applies it (spec 60 §4.9). */
+        public static Write atomicAppend(TreePath path, byte[] data) {
+            return new Write(path, END_OF_FILE, data, false);
+        }
+
+        public boolean isAtomicAppend() {
+            return offset == END_OF_FILE;
+        }
+
         /** truncate(2). */
         public static Write truncateTo(TreePath path, int size) {
             return new Write(path, size, new byte[0], true);

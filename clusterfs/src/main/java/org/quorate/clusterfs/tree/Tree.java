@@ -206,6 +206,11 @@ public final class Tree {
         return state.hasFailed();
     }
 
+    /** Logs that something which belongs to the tree could not be stored, and fails as if a change could not. */
+    public void failToStore(StoreException reason) {
+        state.failToStore(reason);
+    }
+
     /** Whether it is not what it should be, and only a new start helps. */
     public boolean hasFailedForGood() {
         return state.hasFailedForGood();

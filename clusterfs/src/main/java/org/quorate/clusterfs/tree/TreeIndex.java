@@ -84,6 +84,18 @@ public final class TreeIndex {
         return new TreeIndex(bytes.clone());
     }
 
+    /** Returns the same entries under version 0, with which a member loses the choice of the leader against any other. */
+    public TreeIndex demoted() {
+        byte[] copy = bytes.clone();
+        Endian.LITTLE.putLong(copy, 0, 0);
+        return new TreeIndex(copy);
+    }
+
+    /** Returns whether the tree has more than a new node's tree has. */
+    public boolean hasOwnEntries() {
+        return size() > NOTHING_OF_ITS_OWN;
+    }
+
     public byte[] encode() {
         return bytes.clone();
     }
@@ -149,9 +161,7 @@ public final class TreeIndex {
      * common. An entry's digest has its time, its writer and its content in it, so trees of one past share what has not changed since.
      */
     public boolean isForeignTo(TreeIndex other) {
-        return size() > NOTHING_OF_ITS_OWN
-                && other.size() > NOTHING_OF_ITS_OWN
-                && differingFrom(other).size() == size();
+        return hasOwnEntries() && other.hasOwnEntries() && differingFrom(other).size() == size();
     }
 
     private Map<Long, Checksum> digests() {

@@ -136,7 +136,7 @@ final class TreeState {
         log.log(Domain.DATABASE, Level.CRIT, String.valueOf(reason));
     }
 
-    private void failToStore(StoreException reason) {
+    void failToStore(StoreException reason) {
         storeFailed = true;
         log.log(Domain.DATABASE, Level.CRIT, String.valueOf(reason.getMessage()));
     }

@@ -19,17 +19,20 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Several nodes append to one file before any has heard of the others. */
+/** Several nodes of a mixed group append to one file before any has heard of the others. */
 class AppendsTest {
     private static final TreePath KEYS = TreePath.of("authorized_keys");
     private static final TreePath NEW = TreePath.of("new");
 
     private final List<Result> results = new ArrayList<>();
     private OrderedGroup group;
+    private OrderedGroup.Original original;
 
     @BeforeEach
     void threeNodes() throws Exception {
         group = new OrderedGroup(3);
+        original = group.joinOriginal(9);
+        group.deliverAll();
         change(1, new Operation.Create(KEYS));
         change(1, write(KEYS, 0, "begin\n", false));
         for (OrderedGroup.Member member : group.all()) {
@@ -144,18 +147,45 @@ class AppendsTest {
     }
 
     @Test
-    void whoHangsHoldsTheOthersUpForSecondsOnly() {
+    void aStoppedHolderKeepsItsTurnSoThatItOverwritesNothing() {
         append(group.member(1), "one\n");
         append(group.member(2), "two\n");
-        group.member(1).hangs = true;
+        group.member(1).stop();
+        for (int i = 0; i < 8; i++) {
+            group.deliverAll();
+            group.tick();
+        }
+        append(group.member(3), "three\n");
         group.deliverAll();
         assertThat(results).isEmpty();
-        for (int i = 0; i < 7; i++) {
-            group.tick();
-            group.deliverAll();
-        }
-        assertThat(results).containsExactly(written("two\n"));
-        assertThat(content(group.member(2), group.member(3))).isEqualTo("begin\ntwo\n");
+
+        group.member(1).resume();
+        do {
+            assertThat("begin\none\ntwo\nthree\n").startsWith(content());
+        } while (group.deliverNext());
+
+        assertThat(results).containsExactly(written("one\n"), written("two\n"), written("three\n"));
+        assertThat(original.tree.checksum()).isEqualTo(group.member(1).tree.checksum());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+    void appendsSurviveWhenTheGroupStopsBeingMixedAndBecomesMixedAgain(int delivered) throws Exception {
+        append(group.member(1), "one\n");
+        append(group.member(2), "two\n");
+        IntStream.range(0, delivered).forEach(i -> group.deliverNext());
+        group.leave(original);
+        append(group.member(3), "three\n");
+        group.deliverAll();
+        append(group.member(1), "four\n");
+        append(group.member(2), "five\n");
+        IntStream.range(0, delivered).forEach(i -> group.deliverNext());
+        OrderedGroup.Original another = group.joinOriginal(10);
+        group.deliverAll();
+
+        assertThat(content().lines()).containsExactlyInAnyOrder("begin", "one", "two", "three", "four", "five");
+        assertThat(results).hasSize(5).allMatch(Result::isOk);
+        assertThat(another.tree.checksum()).isEqualTo(group.member(1).tree.checksum());
     }
 
     @Test
@@ -177,7 +207,7 @@ class AppendsTest {
 
     /** As long as the ring is being formed, for example. */
     @Test
-    void nobodyIsPassedOverWhileNothingIsDelivered() {
+    void turnsLastWhileNothingIsDelivered() {
         append(group.member(1), "one\n");
         append(group.member(2), "two\n");
         append(group.member(3), "three\n");
@@ -203,11 +233,15 @@ class AppendsTest {
     }
 
     /** Nodes come and go meanwhile; what was acknowledged is there once, and nothing is torn. */
-    @Test
-    void inAnyOrder() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void inAnyOrder(boolean isMixed) throws Exception {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             threeNodes();
+            if (!isMixed) {
+                group.leave(original);
+            }
             Set<String> acknowledged = new HashSet<>();
             for (int i = 0; i < 120; i++) {
                 int choice = random.nextInt(100);

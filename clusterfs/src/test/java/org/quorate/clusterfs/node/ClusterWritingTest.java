@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.base.RingId;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.LogStorage;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
@@ -26,6 +29,7 @@ import org.quorate.clusterfs.tree.TreeStore;
 /** One node of three; the test plays the cluster engine. */
 class ClusterWritingTest {
     private static final ProcessId SELF = new ProcessId(1, 1001);
+    private static final RingId RING = new RingId(1, 5);
     private static final ProcessId OTHER = new ProcessId(2, 1002);
     private static final ClusterInformation CLUSTER = new ClusterInformation(
             "c",
@@ -46,8 +50,11 @@ class ClusterWritingTest {
     @BeforeEach
     void identify() throws Exception {
         LogSink log = (domain, level, text) -> lines.add(level.word() + ": " + text);
+        Tree tree = Tree.create(TreeStore.NONE, log, new Stamp(0, 1000, 0));
         node = new ClusterWriting(
-                Tree.create(TreeStore.NONE, log, new Stamp(0, 1000, 0)),
+                tree,
+                CommitLog.open(tree, LogStorage.NONE),
+                (losing, common) -> "nowhere",
                 new NodeStatus("a", 1000, SELF.pid(), log),
                 "10.0.0.1",
                 reload -> {},
@@ -76,10 +83,16 @@ class ClusterWritingTest {
         node.change(new Operation.Create(TreePath.of("f" + files++)), results::add);
     }
 
+    private void joinAlone() {
+        node.membersChanged(Group.DCDB, List.of(SELF), true);
+        node.ringChanged(Group.DCDB, RING);
+        deliverAll();
+    }
+
     private void deliverAll() {
-        List<byte[]> messages = List.copyOf(sent);
-        sent.clear();
-        messages.forEach(message -> node.delivered(Group.DCDB, SELF, message));
+        while (!sent.isEmpty()) {
+            node.delivered(Group.DCDB, SELF, sent.removeFirst());
+        }
     }
 
     private List<String> warnings() {
@@ -89,8 +102,8 @@ class ClusterWritingTest {
     /** The other vote is that of a quorum device, or of a machine that runs only the cluster engine. */
     @Test
     void whoIsQuorateWritesAtOnceThoughAlone() {
-        node.membersChanged(Group.DCDB, List.of(SELF), true);
-        node.quorumChanged(true, VoteRule.ofRing(CLUSTER));
+        joinAlone();
+        node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
         write();
         deliverAll();
         write();
@@ -106,8 +119,9 @@ class ClusterWritingTest {
 
     @Test
     void whoNeedsAMajorityOfFileSystemsWaitsForThem() {
-        node.membersChanged(Group.DCDB, List.of(SELF), true);
-        node.quorumChanged(true, VoteRule.majority(2, CLUSTER));
+        joinAlone();
+        node.quorumChanged(RING, true, VoteRule.majority(2, CLUSTER));
+        deliverAll();
         write();
 
         assertThat(sent).isEmpty();
@@ -117,11 +131,11 @@ class ClusterWritingTest {
     /** Who waited would wait for nothing, and hear the wrong reason. */
     @Test
     void whoWaitsForOthersIsAnsweredWhenQuorumGoes() {
-        node.quorumChanged(true, VoteRule.ofRing(CLUSTER));
+        node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
         node.membersChanged(Group.DCDB, List.of(SELF, OTHER), true);
         write();
         assertThat(results).as("while members are made equal").isEmpty();
-        node.quorumChanged(false, VoteRule.ofRing(CLUSTER));
+        node.quorumChanged(RING, false, VoteRule.ofRing(CLUSTER));
 
         assertThat(results).containsExactly(Result.refused(Errno.EACCES));
         assertThat(warnings())
@@ -132,14 +146,14 @@ class ClusterWritingTest {
     /** The message came back from the group, and waits for an exchange of states that nobody may end. */
     @Test
     void whoseMessageIsHeldHearsThatNobodyKnows() {
-        node.quorumChanged(true, VoteRule.ofRing(CLUSTER));
-        node.membersChanged(Group.DCDB, List.of(SELF), true);
+        node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
+        joinAlone();
         write();
         List<byte[]> written = List.copyOf(sent);
         node.membersChanged(Group.DCDB, List.of(SELF, OTHER), true);
         written.forEach(message -> node.delivered(Group.DCDB, SELF, message));
         assertThat(results).isEmpty();
-        node.quorumChanged(false, VoteRule.ofRing(CLUSTER));
+        node.quorumChanged(RING, false, VoteRule.ofRing(CLUSTER));
 
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
     }
@@ -147,17 +161,18 @@ class ClusterWritingTest {
     /** The cluster engine was restarted: quorate again, and not yet in the group. */
     @Test
     void writesWaitForTheGroupToTakeTheNodeBack() {
-        node.quorumChanged(true, VoteRule.ofRing(CLUSTER));
-        node.membersChanged(Group.DCDB, List.of(SELF), true);
+        node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
+        joinAlone();
         node.quorumUnknown();
         node.connectionLost(Group.DCDB);
+        sent.clear();
         int joined = joins;
         node.identified(SELF);
         assertThat(joins).as("joins at once").isEqualTo(joined + 1);
-        node.quorumChanged(true, VoteRule.ofRing(CLUSTER));
+        node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
         write();
         assertThat(results).isEmpty();
-        node.membersChanged(Group.DCDB, List.of(SELF), true);
+        joinAlone();
         deliverAll();
 
         assertThat(results).containsExactly(Result.OK);
@@ -166,8 +181,8 @@ class ClusterWritingTest {
     /** A write that came while there was no quorum makes a member leave, to join again some seconds later. */
     @Test
     void writesWaitWhileTheNodeIsOutOfTheGroupForAMoment() {
-        node.quorumChanged(true, VoteRule.ofRing(CLUSTER));
-        node.membersChanged(Group.DCDB, List.of(SELF), true);
+        node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
+        joinAlone();
         node.delivered(Group.DCDB, SELF, new byte[5]);
         assertThat(node.mode(Group.DCDB)).isEqualTo(Mode.LEAVE);
         write();
@@ -178,7 +193,7 @@ class ClusterWritingTest {
             node.tick();
         }
         assertThat(results).isEmpty();
-        node.membersChanged(Group.DCDB, List.of(SELF), true);
+        joinAlone();
         deliverAll();
 
         assertThat(results).containsExactly(Result.OK, Result.OK);
@@ -187,7 +202,7 @@ class ClusterWritingTest {
     /** The cluster engine came back with another node id. */
     @Test
     void whoWaitedForAnEarlierSelfIsAnswered() {
-        node.quorumChanged(true, VoteRule.ofRing(CLUSTER));
+        node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
         node.membersChanged(Group.DCDB, List.of(SELF, OTHER), true);
         write();
         node.identified(new ProcessId(3, SELF.pid()));

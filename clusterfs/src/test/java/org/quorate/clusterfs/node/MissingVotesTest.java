@@ -11,7 +11,7 @@ import org.quorate.clusterfs.message.ProcessId;
 class MissingVotesTest {
     @Test
     void nodesWithVotesThatAreNotThere() {
-        VoteRule rule = new VoteRule(3, Map.of(1, 1, 2, 1, 3, 0, 4, 1, -2, 1));
+        VoteRule rule = new VoteRule(3, Map.of(1, 1, 2, 1, 3, 0, 4, 1, -2, 1), VoteRule.Count.UNKNOWN);
         assertThat(rule.missing(List.of(new ProcessId(2, 7)))).containsExactly(1, 4, -2);
         assertThat(rule.missing(List.of(new ProcessId(1, 7), new ProcessId(1, 8), new ProcessId(9, 1))))
                 .containsExactly(2, 4, -2);

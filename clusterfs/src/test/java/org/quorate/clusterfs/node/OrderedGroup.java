@@ -1,130 +1,337 @@
 package org.quorate.clusterfs.node;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import org.quorate.base.RingId;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.LogStorage;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.replication.GroupConnection;
 import org.quorate.clusterfs.replication.Now;
+import org.quorate.clusterfs.replication.Replication;
 import org.quorate.clusterfs.replication.Settings;
+import org.quorate.clusterfs.replication.TreeReplication;
+import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** File systems of several nodes in one group, whose messages are delivered one by one, when the test says so. */
+/** File systems of several nodes. Each partition is a group whose messages are delivered one by one, when the test says so. */
 final class OrderedGroup {
     private static final int STARTED = 1_700_000_000;
 
-    private record Sent(ProcessId sender, byte[] message) {}
+    private record Sent(Node sender, byte[] message) {}
 
-    /** One of them. */
-    final class Member {
+    /** A process in the group. */
+    abstract class Node implements GroupConnection {
         final ProcessId id;
         final Tree tree;
-        final ClusterWriting writing;
-        /** Whether its process does nothing, while its node stays in the group. */
-        boolean hangs;
+        final List<String> lines = new ArrayList<>();
+        final LogSink log = (domain, level, text) -> lines.add(text);
+        private final Deque<Runnable> unread = new ArrayDeque<>();
+        private boolean isStopped;
+        private List<Node> partition = List.of();
 
-        Member(int node) throws StoreException {
+        Node(int node) throws StoreException {
             id = new ProcessId(node, 1000 + node);
             tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, STARTED, 0));
-            writing = new ClusterWriting(
-                    tree,
-                    new NodeStatus("node" + node, STARTED, id.pid(), LogSink.NONE),
-                    "192.0.2." + node,
-                    reload -> {},
-                    Settings.DEFAULT,
-                    () -> new Now(STARTED + (int) seconds, seconds),
-                    LogSink.NONE);
-            writing.connectedBy(Group.DCDB, new GroupConnection() {
-                @Override
-                public void join() {}
+        }
 
-                @Override
-                public void leave() {}
+        abstract void receive(ProcessId sender, byte[] message);
 
-                @Override
-                public boolean multicast(byte[] message) {
-                    sent.add(new Sent(id, message));
-                    return true;
-                }
-            });
-            writing.identified(id);
-            writing.quorumChanged(true, VoteRule.ANY);
+        abstract void enter(List<ProcessId> present, boolean somebodyJoined, RingId ring);
+
+        abstract void decide(RingId ring, boolean quorate, VoteRule rule);
+
+        abstract void tick();
+
+        /** SIGSTOP: its node stays in the group, and its events wait. */
+        void stop() {
+            isStopped = true;
+        }
+
+        void resume() {
+            isStopped = false;
+            while (!unread.isEmpty()) {
+                unread.remove().run();
+            }
+        }
+
+        private void give(Runnable event) {
+            unread.add(event);
+            if (!isStopped) {
+                resume();
+            }
+        }
+
+        @Override
+        public void join() {}
+
+        @Override
+        public void leave() {}
+
+        @Override
+        public boolean multicast(byte[] message) {
+            return sent.add(new Sent(this, message));
         }
     }
 
-    private final List<Member> members = new ArrayList<>();
-    private final Deque<Sent> sent = new ArrayDeque<>();
-    private long seconds = 1;
+    /** A process of this release. */
+    final class Member extends Node {
+        /** For each tree that has lost a merge, the last version that it had in common with the winner. */
+        final List<Long> kept = new ArrayList<>();
 
-    OrderedGroup(int nodes) throws StoreException {
-        for (int node = 1; node <= nodes; node++) {
-            members.add(new Member(node));
+        private final MemoryLogFile logFile = new MemoryLogFile();
+        ClusterWriting writing;
+
+        Member(int node) throws StoreException {
+            super(node);
+            writing = start();
         }
-        change(true);
+
+        /** Kills the process and starts another, which is in no group yet. */
+        void restart() throws StoreException {
+            sent.removeIf(message -> message.sender().equals(this));
+            super.unread.clear();
+            super.isStopped = false;
+            super.partition = List.of();
+            writing = start();
+        }
+
+        /** Does what a start with {@code -l} does. The test changes the tree and calls {@link #restart} then. */
+        void enterLocalMode() throws StoreException {
+            CommitLog.open(tree, logFile).enterLocalMode(id.nodeId(), seconds);
+        }
+
+        private ClusterWriting start() throws StoreException {
+            ClusterWriting started = new ClusterWriting(
+                    tree,
+                    CommitLog.open(tree, logFile),
+                    (losing, common) -> "copy " + kept.add(common),
+                    new NodeStatus("node" + id.nodeId(), STARTED, id.pid(), LogSink.NONE),
+                    "192.0.2." + id.nodeId(),
+                    reload -> {},
+                    Settings.DEFAULT,
+                    OrderedGroup.this::now,
+                    log);
+            started.connectedBy(Group.DCDB, this);
+            started.identified(id);
+            return started;
+        }
+
+        @Override
+        void receive(ProcessId sender, byte[] message) {
+            writing.delivered(Group.DCDB, sender, message);
+        }
+
+        @Override
+        void enter(List<ProcessId> present, boolean somebodyJoined, RingId ring) {
+            writing.membersChanged(Group.DCDB, present, somebodyJoined);
+            writing.ringChanged(Group.DCDB, ring);
+        }
+
+        @Override
+        void decide(RingId ring, boolean quorate, VoteRule rule) {
+            writing.quorumChanged(ring, quorate, rule);
+        }
+
+        @Override
+        void tick() {
+            writing.tick();
+        }
+    }
+
+    /** A process that knows only the protocol of pmxcfs. */
+    final class Original extends Node {
+        final Replication replication;
+        private boolean isQuorate;
+
+        Original(int node) throws StoreException {
+            super(node);
+            TreeReplication files = new TreeReplication(tree, () -> isQuorate, reload -> {}, log);
+            replication = new Replication(Group.DCDB, id, files, this, log, Settings.DEFAULT);
+            replication.start(now());
+        }
+
+        @Override
+        void receive(ProcessId sender, byte[] message) {
+            replication.deliver(sender, message, now());
+        }
+
+        @Override
+        void enter(List<ProcessId> present, boolean somebodyJoined, RingId ring) {
+            replication.configurationChanged(present, somebodyJoined, now());
+        }
+
+        @Override
+        void decide(RingId ring, boolean quorate, VoteRule rule) {
+            isQuorate = quorate;
+        }
+
+        @Override
+        void tick() {
+            replication.tick(now());
+        }
+    }
+
+    private static final class MemoryLogFile implements LogStorage {
+        private final ByteArrayOutputStream content = new ByteArrayOutputStream();
+
+        @Override
+        public byte[] read() {
+            return content.toByteArray();
+        }
+
+        @Override
+        public void replace(byte[] next) {
+            content.reset();
+            content.writeBytes(next);
+        }
+
+        @Override
+        public void append(byte[] record, boolean isDurable) {
+            content.writeBytes(record);
+        }
+    }
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final Deque<Sent> sent = new ArrayDeque<>();
+    private final ClusterInformation cluster;
+    private long seconds = 1;
+    private long rings;
+
+    /** Makes a quorate group of nodes with one vote each. */
+    OrderedGroup(int count) throws StoreException {
+        cluster = new ClusterInformation(
+                "c",
+                1,
+                IntStream.rangeClosed(1, count)
+                        .mapToObj(node -> new ClusterInformation.Node("node" + node, node, 1))
+                        .toList());
+        for (int node = 1; node <= count; node++) {
+            nodes.add(new Member(node));
+        }
+        formOfAll();
         deliverAll();
+    }
+
+    Now now() {
+        return new Now(STARTED + (int) seconds, seconds);
     }
 
     /** A new node joins. */
     Member join(int node) throws StoreException {
-        Member member = new Member(node);
-        members.add(member);
-        change(true);
-        return member;
+        return joined(new Member(node));
+    }
+
+    Original joinOriginal(int node) throws StoreException {
+        return joined(new Original(node));
+    }
+
+    private <T extends Node> T joined(T node) {
+        nodes.add(node);
+        formOfAll();
+        return node;
     }
 
     /** It ends; what it has sent and nobody has received is gone. */
-    void leave(Member member) {
-        members.remove(member);
-        sent.removeIf(message -> message.sender().equals(member.id));
-        change(false);
+    void leave(Node node) {
+        nodes.remove(node);
+        sent.removeIf(message -> message.sender().equals(node));
+        formOfAll();
     }
 
-    private void change(boolean joined) {
-        List<ProcessId> present = members.stream().map(member -> member.id).toList();
-        List.copyOf(members).forEach(member -> member.writing.membersChanged(Group.DCDB, present, joined));
+    void formOfAll() {
+        form(true, nodes.toArray(Node[]::new));
+    }
+
+    /** These nodes form a ring and hear its verdict. The others notice nothing, and get no messages from them any more. */
+    void form(boolean quorate, Node... ring) {
+        decide(formUndecided(ring), quorate, cluster.nodes().size(), ring);
+    }
+
+    /** These nodes form a ring in which an operator has lowered the expected votes. */
+    void formForced(Node... ring) {
+        decide(formUndecided(ring), true, ring.length, ring);
+    }
+
+    /** These nodes form a ring whose verdict has not reached them yet. */
+    RingId formUndecided(Node... ring) {
+        List<Node> partition = List.of(ring);
+        List<ProcessId> present = partition.stream().map(node -> node.id).toList();
+        boolean joined = partition.stream().anyMatch(node -> !node.partition.containsAll(partition));
+        RingId id = new RingId(ring[0].id.nodeId(), ++rings);
+        for (Node node : nodes) {
+            node.partition = partition.contains(node)
+                    ? partition
+                    : node.partition.stream()
+                            .filter(each -> !partition.contains(each))
+                            .toList();
+        }
+        partition.forEach(node -> node.give(() -> node.enter(present, joined, id)));
+        return id;
+    }
+
+    void decide(RingId id, boolean quorate, int expected, Node... ring) {
+        VoteRule rule = VoteRule.ofRing(cluster)
+                .counted(new VoteRule.Count(expected, ring.length, 0, VoteRule.Policy.MAJORITY));
+        List.of(ring).forEach(node -> node.give(() -> node.decide(id, quorate, rule)));
     }
 
     Member member(int node) {
-        return members.get(node - 1);
+        return all()[node - 1];
     }
 
     Member[] all() {
-        return members.toArray(Member[]::new);
+        return nodes.stream().filter(Member.class::isInstance).toArray(Member[]::new);
     }
 
     Member anyMember(Random random) {
-        return members.get(random.nextInt(members.size()));
+        return all()[random.nextInt(all().length)];
     }
 
-    /** The next message comes to all; false if there is none. */
+    /** The next message comes to all in its sender's partition; false if there is none. */
     boolean deliverNext() {
-        Sent next = sent.poll();
+        Sent next = sent.peek();
         if (next != null) {
-            members.stream()
-                    .filter(member -> !member.hangs)
-                    .forEach(member -> member.writing.delivered(Group.DCDB, next.sender(), next.message()));
+            deliverNextTo(next.sender().partition.toArray(Node[]::new));
         }
         return next != null;
     }
 
-    void deliverAll() {
-        for (int i = 0; deliverNext(); i++) {
-            if (i > 10_000) {
+    /** The next message comes to some nodes only, as when the ring breaks. */
+    void deliverNextTo(Node... receivers) {
+        Sent next = sent.remove();
+        List.of(receivers).forEach(node -> node.give(() -> node.receive(next.sender().id, next.message())));
+    }
+
+    /** What has been sent and not delivered is lost with the ring. */
+    void dropUndelivered() {
+        sent.clear();
+    }
+
+    /** Delivers until nothing is left, and returns the number of messages. */
+    int deliverAll() {
+        int count = 0;
+        while (deliverNext()) {
+            if (++count > 10_000) {
                 throw new AssertionError("the group does not come to rest");
             }
         }
+        return count;
     }
 
     void tick() {
         seconds++;
-        members.forEach(member -> member.writing.tick());
+        nodes.stream().filter(node -> !node.isStopped).forEach(Node::tick);
     }
 }

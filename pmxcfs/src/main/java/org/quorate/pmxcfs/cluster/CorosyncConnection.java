@@ -11,9 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
+import org.quorate.client.Quorum;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
@@ -59,10 +61,13 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     private String unreachable = "";
 
     private boolean quorate;
+
+    /** The ring that {@link #quorate} is about. */
+    private RingId ring = RingId.NONE;
+
     private int loads;
     private boolean isAtHome;
     private ClusterInformation information = new ClusterInformation("", 0, List.of());
-    private VoteRule votes = VoteRule.ANY;
     private long votesAt;
 
     /**
@@ -148,7 +153,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
                             }));
             loads++;
             readConfiguration();
-            made.watchQuorum(now -> commands.add(() -> quorumChanged(now.quorate())));
+            made.watchQuorum(now -> commands.add(() -> quorumChanged(made, now)));
             showState();
             owner.accept(() -> writing.identified(self));
         } catch (ClusterException failure) {
@@ -231,6 +236,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         Cluster lost = cluster;
         cluster = null;
         quorate = false;
+        ring = RingId.NONE;
         showState();
         if (lost != null) {
             tellOwner(writing::quorumUnknown);
@@ -268,10 +274,14 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
 
     // ---- quorum and configuration
 
-    private void quorumChanged(boolean now) {
-        quorate = now;
-        showState();
-        readVotes();
+    @SuppressWarnings("ReferenceEquality") // a verdict may have waited in the queue while its connection was replaced
+    private void quorumChanged(Cluster from, Quorum now) {
+        if (from == cluster) {
+            quorate = now.quorate();
+            ring = now.ring();
+            showState();
+            readVotes();
+        }
     }
 
     private void showState() {
@@ -286,17 +296,20 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     private void readVotes() {
         votesAt = System.nanoTime();
         withCluster("reading votes", present -> {
-            votes = needsMajority
-                    ? EngineVotes.rule(present.votes().local(), information)
+            // corosync does not answer while a ring is synchronizing, and the loss of quorum must not wait for that. An
+            // engine without a
+            // quorum provider has no votes.
+            VoteRule rule = quorate && !ring.equals(RingId.NONE)
+                    ? EngineVotes.rule(present.votes().local(), information, needsMajority)
                     : VoteRule.ofRing(information);
             boolean now = quorate;
-            VoteRule rule = votes;
-            tellOwner(() -> writing.quorumChanged(now, rule));
+            RingId of = ring;
+            tellOwner(() -> writing.quorumChanged(of, now, rule));
         });
     }
 
     private void askForVotesNowAndThen() {
-        if (cluster != null && System.nanoTime() - votesAt > VOTES_EVERY_NANOS) {
+        if (needsMajority && cluster != null && System.nanoTime() - votesAt > VOTES_EVERY_NANOS) {
             readVotes();
         }
     }
@@ -413,6 +426,15 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         owner.accept(() -> {
             if (current.get(membership.group()) == membership) {
                 writing.membersChanged(membership.group(), members, somebodyJoined);
+            }
+        });
+    }
+
+    @Override
+    public void ringChanged(GroupMembership membership, RingId next) {
+        owner.accept(() -> {
+            if (current.get(membership.group()) == membership) {
+                writing.ringChanged(membership.group(), next);
             }
         });
     }

@@ -5,7 +5,7 @@ import org.quorate.client.VoteInfo;
 import org.quorate.clusterfs.node.VoteRule;
 import org.quorate.clusterfs.status.ClusterInformation;
 
-/** What the cluster engine's count of votes means for writing, where file systems need a majority by themselves. */
+/** What the cluster engine's count of votes means for writing. */
 final class EngineVotes {
     /** With these, what is quorate is more than arithmetic of the members. */
     private static final Set<VoteInfo.Flag> MORE_THAN_ARITHMETIC = Set.of(
@@ -16,9 +16,23 @@ final class EngineVotes {
 
     private EngineVotes() {}
 
-    static VoteRule rule(VoteInfo info, ClusterInformation cluster) {
-        return info.flags().stream().anyMatch(MORE_THAN_ARITHMETIC::contains)
-                ? VoteRule.ANY
-                : VoteRule.majority(info.quorum(), cluster);
+    /** @param needsMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring */
+    static VoteRule rule(VoteInfo info, ClusterInformation cluster, boolean needsMajority) {
+        VoteRule rule = needsMajority && info.flags().stream().noneMatch(MORE_THAN_ARITHMETIC::contains)
+                ? VoteRule.majority(info.quorum(), cluster)
+                : VoteRule.ofRing(cluster);
+        return rule.counted(new VoteRule.Count(
+                info.highestExpected(), info.totalVotes(), info.deviceVotes(), policy(info.flags())));
+    }
+
+    private static VoteRule.Policy policy(Set<VoteInfo.Flag> flags) {
+        if (flags.contains(VoteInfo.Flag.TWO_NODE)
+                || flags.contains(VoteInfo.Flag.LAST_MAN_STANDING)
+                || flags.contains(VoteInfo.Flag.ALLOW_DOWNSCALE)) {
+            return VoteRule.Policy.SHRINKING;
+        }
+        return flags.contains(VoteInfo.Flag.AUTO_TIE_BREAKER) || flags.contains(VoteInfo.Flag.DEVICE_MASTER_WINS)
+                ? VoteRule.Policy.TIE_BREAKER
+                : VoteRule.Policy.MAJORITY;
     }
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
@@ -14,6 +15,7 @@ import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 import org.quorate.client.Member;
 import org.quorate.client.RequestRefusedException;
+import org.quorate.client.RingChange;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
 
@@ -33,6 +35,8 @@ final class GroupMembership implements GroupListener {
     /** What happens in the group, told in its order by a thread of the group's own. */
     interface Events {
         void membersChanged(GroupMembership membership, List<ProcessId> members, boolean somebodyJoined);
+
+        void ringChanged(GroupMembership membership, RingId ring);
 
         void delivered(GroupMembership membership, ProcessId sender, byte[] message);
 
@@ -149,6 +153,11 @@ final class GroupMembership implements GroupListener {
                 this,
                 change.members().stream().map(GroupMembership::process).toList(),
                 !change.joined().isEmpty());
+    }
+
+    @Override
+    public void onRing(RingChange change) {
+        events.ringChanged(this, change.ring());
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.client.VoteInfo;
+import org.quorate.clusterfs.commit.Authority;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.node.VoteRule;
 import org.quorate.clusterfs.status.ClusterInformation;
@@ -32,21 +33,55 @@ class VoteRuleTest {
 
     @Test
     void votesCount() {
-        VoteRule rule = EngineVotes.rule(info(VoteInfo.Flag.QUORATE, VoteInfo.Flag.WAIT_FOR_ALL), CLUSTER);
+        VoteRule rule = EngineVotes.rule(info(VoteInfo.Flag.QUORATE, VoteInfo.Flag.WAIT_FOR_ALL), CLUSTER, true);
         assertThat(rule.holdsWith(members(1))).isTrue();
         assertThat(rule.holdsWith(members(2, 3))).isFalse();
         assertThat(rule.holdsWith(List.of(new ProcessId(2, 1), new ProcessId(2, 2), new ProcessId(2, 3))))
                 .as("a node counts once")
                 .isFalse();
-        assertThat(new VoteRule(2, Map.of()).holdsWith(members(8, 9))).isTrue();
+        assertThat(new VoteRule(2, Map.of(), VoteRule.Count.UNKNOWN).holdsWith(members(8, 9)))
+                .isTrue();
     }
 
     @Test
     void whereTheyDoNotDecideAnyMembersWillDo() {
-        assertThat(EngineVotes.rule(info(VoteInfo.Flag.TWO_NODE), CLUSTER).holdsWith(members(2)))
+        assertThat(EngineVotes.rule(info(VoteInfo.Flag.TWO_NODE), CLUSTER, true).holdsWith(members(2)))
                 .isTrue();
-        assertThat(EngineVotes.rule(info(VoteInfo.Flag.DEVICE_REGISTERED), CLUSTER)
+        assertThat(EngineVotes.rule(info(VoteInfo.Flag.DEVICE_REGISTERED), CLUSTER, true)
                         .holdsWith(members(3)))
                 .isTrue();
+    }
+
+    private static VoteRule counted(int expected, int present, int device, VoteInfo.Flag... flags) {
+        VoteInfo info =
+                new VoteInfo(1, VoteInfo.State.MEMBER, 1, expected, expected, present, 1, Set.of(flags), device, "");
+        return EngineVotes.rule(info, CLUSTER, false);
+    }
+
+    @Test
+    void loweredVotesAreNoRealQuorum() {
+        assertThat(counted(1, 1, 0).authority(members(2))).isEqualTo(Authority.FORCED);
+        assertThat(counted(3, 3, 0).authority(members(1)))
+                .as("a majority needs no lowered votes")
+                .isEqualTo(Authority.MAJORITY);
+        assertThat(counted(5, 5, 0).authority(members(2)))
+                .as("the other nodes run no file system")
+                .isEqualTo(Authority.QUORUM);
+        assertThat(counted(9, 5, 4).authority(members(2))).as("with a QDevice").isEqualTo(Authority.QUORUM);
+        assertThat(counted(1, 1, 4).authority(members(2)))
+                .as("without the QDevice's vote")
+                .isEqualTo(Authority.FORCED);
+        assertThat(counted(2, 2, 0, VoteInfo.Flag.LAST_MAN_STANDING).authority(members(2, 3)))
+                .isEqualTo(Authority.QUORUM);
+    }
+
+    @Test
+    void aMajorityOfTheNodesIsNotInEveryQuorumIfTheRestCanBeQuorate() {
+        assertThat(counted(5, 5, 0).isInEveryQuorum(members(1))).isTrue();
+        assertThat(counted(5, 5, 0).isInEveryQuorum(members(2, 3, 9))).isFalse();
+        assertThat(counted(6, 6, 1).isInEveryQuorum(members(1))).isFalse();
+        assertThat(counted(6, 6, 1).isInEveryQuorum(members(1, 2))).isTrue();
+        assertThat(counted(5, 5, 0, VoteInfo.Flag.AUTO_TIE_BREAKER).isInEveryQuorum(members(1, 2)))
+                .isFalse();
     }
 }

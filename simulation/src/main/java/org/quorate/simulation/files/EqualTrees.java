@@ -13,9 +13,6 @@ import org.quorate.simulation.InvariantViolation;
  *
  * <p>Members that go different ways may each deliver what the other lacks before they hear of it; so only those count that are in the
  * ring their engine is in. What members find that verify their trees counts, too.
- *
- * <p>Left out is a ring in which not all members delivered the same: a message half sent when the ring before it ended is delivered by who
- * came along with its sender. Then members differ until they verify their trees, and are made equal.
  */
 final class EqualTrees {
     private EqualTrees() {}
@@ -36,9 +33,6 @@ final class EqualTrees {
         for (int i = 1; i < comparable.size(); i++) {
             for (int j = 0; j < i; j++) {
                 InvariantViolation found = difference(all, comparable.get(j), comparable.get(i));
-                if (found != null && all.isTorn(comparable.get(i).nodeId())) {
-                    return null;
-                }
                 if (found != null) {
                     return found;
                 }

@@ -7,9 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
+import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.ProcessId;
@@ -24,6 +27,7 @@ import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.QuorumView;
@@ -34,7 +38,7 @@ import org.quorate.simulation.SimulatedNode;
 /**
  * One process of the cluster file system, from its start to its end. As the daemon it keeps a connection for quorum and one for each
  * group, on which things come in order and a little later than they happen; what it asks of the engine waits while the engine does not
- * listen.
+ * listen. Each connection has a thread of its own in the daemon, so any of them may fall far behind the others.
  */
 public final class FileSystemProcess {
     /** Cpg clients of file systems have these numbers, those of other traffic smaller ones. */
@@ -42,6 +46,7 @@ public final class FileSystemProcess {
 
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * MILLI;
+    private static final int LONGEST_STALL_MILLIS = 1_500;
     private static final long RETRY_NANOS = 5 * MILLI;
     private static final long LEAVE_NANOS = 2 * SECOND;
     private static final long VOTES_EVERY_NANOS = 10 * SECOND;
@@ -55,11 +60,11 @@ public final class FileSystemProcess {
     private final RandomSource random;
     private final int pid;
     private final Tree tree;
+    private final CommitLog commitLog;
     private final ClusterWriting writing;
     private final Map<Group, Membership> current = new EnumMap<>(Group.class);
     private final Map<Long, Membership> clients = new HashMap<>();
     private final ArrayDeque<Runnable> whilePaused = new ArrayDeque<>();
-    private final List<Acknowledgement> unsettled = new ArrayList<>();
     private final Lane quorumLane = new Lane();
 
     private boolean isPaused;
@@ -68,18 +73,28 @@ public final class FileSystemProcess {
     private int engine;
 
     private boolean heardQuorate;
+    private RingId heardRing = RingId.NONE;
     private boolean isArithmetic;
+
+    /** What the engine has decided last, whether this process has heard of it or not. */
+    private boolean isEngineQuorate;
+
+    private RingId engineRing = RingId.NONE;
+    private long quorateDeliveryNanos = -1;
     private int unread;
 
-    FileSystemProcess(SimulatedFileSystem machine, int pid, Tree tree) {
+    FileSystemProcess(SimulatedFileSystem machine, int pid, Tree tree, CommitLog commitLog) {
         this.machine = machine;
         this.node = machine.node();
         this.random = machine.random();
         this.pid = pid;
         this.tree = tree;
+        this.commitLog = commitLog;
         FileSystems all = machine.all();
         this.writing = new ClusterWriting(
                 tree,
+                commitLog,
+                (losing, common) -> "a copy of version " + losing.root().version(),
                 new NodeStatus("node" + node.nodeId(), machine.wallClock(), pid, all.logOf(node.nodeId())),
                 "10.77.0." + node.nodeId(),
                 reload -> {},
@@ -101,6 +116,15 @@ public final class FileSystemProcess {
 
     public Tree tree() {
         return tree;
+    }
+
+    CommitLog commitLog() {
+        return commitLog;
+    }
+
+    /** Returns when the engine last delivered a message to this process while it was quorate; negative if it never has. */
+    long quorateDeliveryNanos() {
+        return quorateDeliveryNanos;
     }
 
     public boolean isPaused() {
@@ -138,11 +162,6 @@ public final class FileSystemProcess {
         return isArithmetic && machine.all().needMajority();
     }
 
-    /** Whether votes alone decide who is quorate, as it was told last. */
-    boolean isArithmetic() {
-        return isArithmetic;
-    }
-
     // ---- its life
 
     void start() {
@@ -153,7 +172,6 @@ public final class FileSystemProcess {
     void end() {
         isOver = true;
         clients.keySet().forEach(client -> disconnect(client, engine));
-        separated();
     }
 
     void pause() {
@@ -181,6 +199,7 @@ public final class FileSystemProcess {
     private void run(Runnable action) {
         if (!isOver) {
             action.run();
+            machine.noteLog(commitLog);
         }
     }
 
@@ -193,7 +212,16 @@ public final class FileSystemProcess {
         private long lastNanos;
 
         void add(Runnable action) {
-            long at = Math.max(machine.all().nowNanos() + latency(), lastNanos);
+            add(action, 0);
+        }
+
+        /** The thread of the connection may stall before an event that is ordered with one on another connection. */
+        void addStalling(Runnable action) {
+            add(action, random.nextInt(3) == 0 ? random.nextInt(LONGEST_STALL_MILLIS) * MILLI : 0);
+        }
+
+        private void add(Runnable action, long stallNanos) {
+            long at = Math.max(machine.all().nowNanos() + latency() + stallNanos, lastNanos);
             lastNanos = at;
             unread++;
             later(at - machine.all().nowNanos(), () -> {
@@ -205,7 +233,6 @@ public final class FileSystemProcess {
 
     private void tick() {
         writing.tick();
-        settle();
         later(SECOND, this::tick);
     }
 
@@ -215,7 +242,11 @@ public final class FileSystemProcess {
         if (engine == 0 && node.isRunning() && !node.isPaused()) {
             engine = node.incarnation();
             writing.clusterChanged(information());
-            heardQuorate = node.node().quorumStatus().quorate();
+            QuorumView now = node.node().quorumStatus();
+            isEngineQuorate = now.quorate();
+            engineRing = now.ringId();
+            heardQuorate = isEngineQuorate;
+            heardRing = engineRing;
             readVotes();
             writing.identified(new ProcessId(node.nodeId(), pid));
             later(VOTES_EVERY_NANOS, this::readVotesNowAndThen);
@@ -239,13 +270,33 @@ public final class FileSystemProcess {
         }
     }
 
-    void quorumDecided(boolean quorate) {
-        if (engine == node.incarnation()) {
-            quorumLane.add(() -> {
-                heardQuorate = quorate;
-                readVotes();
-            });
+    /** Nothing is delivered between a ring's notification in the groups and its first verdict, so both are sent here. */
+    void quorumDecided(RingId ring, boolean quorate) {
+        if (engine != node.incarnation()) {
+            return;
         }
+        isEngineQuorate = quorate;
+        if (!ring.equals(engineRing)) {
+            engineRing = ring;
+            current.values().stream().filter(membership -> membership.isMember).forEach(this::tellRing);
+        }
+        int from = engine;
+        quorumLane.addStalling(() -> {
+            if (engine == from) {
+                heardQuorate = quorate;
+                heardRing = ring;
+                readVotes();
+            }
+        });
+    }
+
+    private void tellRing(Membership membership) {
+        RingId ring = engineRing;
+        membership.lane.add(() -> {
+            if (current.get(membership.group) == membership) {
+                writing.ringChanged(membership.group, ring);
+            }
+        });
     }
 
     private boolean hasEngine() {
@@ -269,11 +320,20 @@ public final class FileSystemProcess {
         }
         VotequorumInfo votes = node.node().quorumStatus().votes();
         isArithmetic = votes != null && (votes.flags() & MORE_THAN_ARITHMETIC) == 0;
-        writing.quorumChanged(
-                heardQuorate,
-                votes != null && needsMajority()
-                        ? VoteRule.majority(votes.quorum(), information())
-                        : VoteRule.ofRing(information()));
+        VoteRule rule = votes != null && needsMajority()
+                ? VoteRule.majority(votes.quorum(), information())
+                : VoteRule.ofRing(information());
+        writing.quorumChanged(heardRing, heardQuorate, votes == null ? rule : rule.counted(count(votes)));
+    }
+
+    private static VoteRule.Count count(VotequorumInfo votes) {
+        VoteRule.Policy policy = VoteRule.Policy.MAJORITY;
+        if (votes.has(VotequorumInfo.TWO_NODE | VotequorumInfo.LAST_MAN_STANDING | VotequorumInfo.ALLOW_DOWNSCALE)) {
+            policy = VoteRule.Policy.SHRINKING;
+        } else if (votes.has(VotequorumInfo.AUTO_TIE_BREAKER | VotequorumInfo.QDEVICE_MASTER_WINS)) {
+            policy = VoteRule.Policy.TIE_BREAKER;
+        }
+        return new VoteRule.Count(votes.highestExpected(), votes.totalVotes(), votes.qdeviceVotes(), policy);
     }
 
     /** The cluster as the map of its configuration has it. */
@@ -303,6 +363,7 @@ public final class FileSystemProcess {
         private final Lane lane;
         private final ArrayDeque<byte[]> outgoing = new ArrayDeque<>();
         private boolean isJoined;
+        private boolean isMember;
         private boolean isSending;
         private boolean isLeaving;
 
@@ -441,7 +502,6 @@ public final class FileSystemProcess {
 
     private void forget(Membership membership) {
         if (current.remove(membership.group, membership)) {
-            separated();
             writing.connectionLost(membership.group);
         }
     }
@@ -461,10 +521,10 @@ public final class FileSystemProcess {
     void delivered(long client, ProcessId sender, byte[] message) {
         Membership membership = clients.get(client);
         if (membership != null) {
+            quorateDeliveryNanos = isEngineQuorate ? machine.all().nowNanos() : quorateDeliveryNanos;
             membership.lane.add(() -> {
                 if (current.get(membership.group) == membership) {
                     writing.delivered(membership.group, sender, message);
-                    settle();
                 }
             });
         }
@@ -480,18 +540,18 @@ public final class FileSystemProcess {
                 .toList();
         boolean somebodyJoined = !change.joined().isEmpty();
         boolean isOut = change.left().stream().anyMatch(this::isSelf);
-        membership.lane.add(() -> {
+        membership.lane.addStalling(() -> {
             if (current.get(membership.group) == membership) {
-                if (membership.group == Group.DCDB && !machine.all().isMajority(members)) {
-                    separated();
-                }
                 writing.membersChanged(membership.group, members, somebodyJoined);
-                settle();
             }
             if (isOut && membership.isLeaving) {
                 over(membership);
             }
         });
+        if (!membership.isMember && members.contains(id())) {
+            membership.isMember = true;
+            tellRing(membership);
+        }
     }
 
     private boolean isSelf(CpgMember member) {
@@ -511,34 +571,20 @@ public final class FileSystemProcess {
 
     /** Has the tree changed, as a caller of the mount does. */
     void change(Operation operation, Caller caller) {
+        call(answer -> writing.change(operation, answer), caller);
+    }
+
+    void append(TreePath path, byte[] data, Caller caller) {
+        call(answer -> writing.append(path, data, answer), caller);
+    }
+
+    private void call(Consumer<Consumer<Result>> request, Caller caller) {
         later(latency(), () -> {
             // the group answers later: what is answered at once was not sent
             boolean[] isSent = new boolean[1];
-            writing.change(operation, result -> caller.answer(result, isSent[0]));
+            request.accept(result -> caller.answer(result, isSent[0]));
             isSent[0] = true;
         });
-    }
-
-    /** A caller was told that it is done. */
-    void acknowledged(Acknowledgement acknowledgement) {
-        unsettled.add(acknowledgement);
-    }
-
-    /** In a majority whose members are all equal, what was acknowledged is settled. */
-    private void settle() {
-        if (!unsettled.isEmpty()
-                && mode() == Mode.SYNCED
-                && machine.all().isMajority(members())
-                && machine.all().haveAll(members(), unsettled.getLast().point())) {
-            unsettled.clear();
-        }
-    }
-
-    /** It is alone, or with too few, or out of the group: what nobody else has yet may be lost (spec 20 §5.8, agreed delivery). */
-    private void separated() {
-        TreeLineage.strays(machine.store().state());
-        unsettled.forEach(Acknowledgement::separated);
-        unsettled.clear();
     }
 
     /** Quorum as the engine has it now, for who looks from outside. */

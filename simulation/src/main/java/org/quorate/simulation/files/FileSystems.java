@@ -1,6 +1,7 @@
 package org.quorate.simulation.files;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
+import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.ProcessId;
@@ -29,9 +31,6 @@ import org.quorate.totem.ConfigurationChange;
  * of the clients it made.
  */
 public final class FileSystems implements Observer {
-    /** One exchange of states mends what a torn message did; members that find differences again and again have another fault. */
-    private static final int MOST_EXCUSED_DIFFERENCES = 200;
-
     /** What happens in the file systems, for who wants to know. */
     @FunctionalInterface
     public interface Listener {
@@ -51,16 +50,19 @@ public final class FileSystems implements Observer {
     private final Set<Integer> engineExited = new HashSet<>();
     private final Set<FileWorker.Waiting> waiting = new LinkedHashSet<>();
     private final List<Acknowledgement> acknowledgements = new ArrayList<>();
-    private final TornMessages torn = new TornMessages();
+    private final SingleHistory history = new SingleHistory(this);
+    private final WholeAppends appends = new WholeAppends();
+
+    /** The ring that each node's engine has entered last, whether its services have synchronized or not. */
+    private final Map<Integer, RingId> rings = new HashMap<>();
+
     private final List<LockHolding> locks = new ArrayList<>();
     private final SimulatedCluster cluster;
     private final boolean needMajority;
     private final Map<Integer, Integer> votes = new HashMap<>();
     private int total;
-    private boolean isAlwaysArithmetic = true;
     private boolean isWorking = true;
     private long nextClient = FileSystemProcess.FIRST_CLIENT;
-    private int excusedDifferences;
     private int checks;
     private long tried;
     private @Nullable InvariantViolation violation;
@@ -80,14 +82,11 @@ public final class FileSystems implements Observer {
             votes.put(node.nodeId(), node.configuredVotes());
             total += node.configuredVotes();
         }
-        TreeLineage lineage = new TreeLineage(
-                total / 2 + 1,
-                position -> votes.getOrDefault(nodes.get(position).nodeId(), 1));
+        TreeLineage lineage = new TreeLineage();
         RandomSource seeds = RandomSource.seeded(cluster.seed() ^ 0x66_696c_6573L);
-        for (int position = 0; position < nodes.size(); position++) {
-            SimulatedNode node = nodes.get(position);
+        for (SimulatedNode node : nodes) {
             SimulatedFileSystem machine =
-                    new SimulatedFileSystem(this, node, position, lineage, RandomSource.seeded(seeds.nextLong()));
+                    new SimulatedFileSystem(this, node, lineage, RandomSource.seeded(seeds.nextLong()));
             machines.add(machine);
             withoutPower.add(node.nodeId());
             for (int worker = 1; worker <= workersEach; worker++) {
@@ -153,28 +152,25 @@ public final class FileSystems implements Observer {
         return needMajority;
     }
 
-    /**
-     * Whether all that was acknowledged was so by file systems with a majority of the votes. Else what is acknowledged is what a single node
-     * may have, as with the original.
-     */
-    public boolean isAlwaysMajority() {
-        return needMajority && isAlwaysArithmetic;
+    SingleHistory history() {
+        return history;
+    }
+
+    WholeAppends appends() {
+        return appends;
     }
 
     /** Whether the nodes of these processes have a majority of all configured votes. */
     public boolean isMajority(List<ProcessId> members) {
-        int present = members.stream()
-                .map(ProcessId::nodeId)
-                .distinct()
-                .mapToInt(id -> votes.getOrDefault(id, 1))
-                .sum();
-        return present >= total / 2 + 1;
+        return isMajorityOf(members.stream().map(ProcessId::nodeId).toList());
     }
 
-    /** Whether the data base of each of them has this, or what came of it. */
-    boolean haveAll(List<ProcessId> members, Point point) {
-        return members.stream()
-                .allMatch(member -> machine(member.nodeId()).store().state().comesFrom(point));
+    boolean isMajorityOf(Collection<Integer> nodes) {
+        return nodes.stream()
+                        .distinct()
+                        .mapToInt(id -> votes.getOrDefault(id, 1))
+                        .sum()
+                > total / 2;
     }
 
     long nowNanos() {
@@ -191,10 +187,7 @@ public final class FileSystems implements Observer {
 
     LogSink logOf(int nodeId) {
         return (domain, level, text) -> {
-            InvariantViolation difference = EqualTrees.violation(nodeId, text);
-            if (difference != null && (!isTorn(nodeId) || ++excusedDifferences > MOST_EXCUSED_DIFFERENCES)) {
-                note(difference);
-            }
+            note(EqualTrees.violation(nodeId, text));
             listener.onLine(nodeId, level, text);
         };
     }
@@ -209,20 +202,8 @@ public final class FileSystems implements Observer {
         return ofOne != null
                 && ofOther != null
                 && ofOne.ringId().equals(ofOther.ringId())
-                && ofOne.ringId().equals(torn.ring(one.nodeId()))
-                && ofOne.ringId().equals(torn.ring(other.nodeId()));
-    }
-
-    /** Whether a node's ring has a message that was half sent when the ring before it ended, so that not all of it delivered it. */
-    public boolean isTorn(int nodeId) {
-        Set<ProcessId> alive = new HashSet<>();
-        for (SimulatedFileSystem machine : machines) {
-            FileSystemProcess process = machine.process();
-            if (process != null) {
-                alive.add(process.id());
-            }
-        }
-        return torn.isAnyIn(nodeId, alive, cluster.nowNanos());
+                && ofOne.ringId().equals(rings.get(one.nodeId()))
+                && ofOne.ringId().equals(rings.get(other.nodeId()));
     }
 
     // ---- what workers say
@@ -250,18 +231,26 @@ public final class FileSystems implements Observer {
 
     void acknowledged(Acknowledgement acknowledgement, FileSystemProcess process) {
         acknowledgements.add(acknowledgement);
-        isAlwaysArithmetic &= process.isArithmetic();
         note(MajorityWrites.violation(this, acknowledgement, process));
-        note(PartedTrees.violation(this, acknowledgement, process));
+    }
+
+    void appended(String line, Acknowledgement acknowledgement, FileSystemProcess process) {
+        note(appends.acknowledged(line, acknowledgement, process.tree()));
+    }
+
+    void applied(FileSystemProcess process, Point point) {
+        note(history.applied(process, point));
     }
 
     /** A machine has taken over a leader's tree. */
-    void taken(int nodeId, long ownVersion, long version) {
-        note(PartedTrees.violation(nodeId, ownVersion, version));
+    void replaced(int nodeId, Point own, Point taken) {
+        note(history.replaced(nodeId, own, taken));
     }
 
     int lockTaken(String lock, int nodeId, Acknowledgement taken) {
-        locks.add(new LockHolding(lock, nodeId, taken, cluster.nowNanos(), Long.MAX_VALUE));
+        LockHolding holding = new LockHolding(lock, nodeId, taken, cluster.nowNanos(), Long.MAX_VALUE);
+        note(ExclusiveLocks.violation(this, holding));
+        locks.add(holding);
         return locks.size() - 1;
     }
 
@@ -305,14 +294,14 @@ public final class FileSystems implements Observer {
     public void onEvent(SimulatedNode node, NodeEvent event) {
         FileSystemProcess process = machine(node.nodeId()).process();
         if (process != null && event instanceof NodeEvent.QuorumChanged changed) {
-            process.quorumDecided(changed.quorate());
+            process.quorumDecided(changed.ringId(), changed.quorate());
         }
     }
 
     @Override
     public void onRingConfiguration(SimulatedNode node, ConfigurationChange change) {
         if (change.kind() == ConfigurationChange.Kind.REGULAR) {
-            torn.entered(node.nodeId(), change.ringId());
+            rings.put(node.nodeId(), change.ringId());
         }
     }
 
@@ -323,7 +312,6 @@ public final class FileSystems implements Observer {
         if (process != null) {
             byte[] message = new byte[length];
             System.arraycopy(buffer, offset, message, 0, length);
-            torn.delivered(process.id(), new ProcessId(senderNodeId, pid), message, cluster.nowNanos());
             process.delivered(client, new ProcessId(senderNodeId, pid), message);
         }
     }
@@ -332,11 +320,6 @@ public final class FileSystems implements Observer {
     public void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {
         FileSystemProcess process = machine(node.nodeId()).process();
         if (process != null) {
-            torn.told(
-                    process.id(),
-                    change.members().stream()
-                            .map(member -> new ProcessId(member.nodeId(), member.pid()))
-                            .toList());
             process.changed(client, change);
         }
     }
@@ -420,7 +403,10 @@ public final class FileSystems implements Observer {
         note(FilesRecovery.violation(this));
         note(EqualTrees.violationAtRest(this));
         note(AcknowledgedWrites.violation(this));
-        note(ExclusiveLocks.violation(this));
+        FileSystemProcess any = machines.getFirst().process();
+        if (any != null) {
+            note(appends.violation(any.tree(), machines.getFirst().store().state()));
+        }
         if (violation != null) {
             throw violation;
         }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
@@ -27,6 +28,7 @@ final class FileWorker {
 
     private static final int SMALL = 200;
     private static final int LARGE = 20_000;
+    private static final int MOST_APPENDS = 4;
     private static final int MOST_FILES = 12;
     private static final List<String> DIRECTORIES = List.of("files", "registers", "priv", "priv/lock");
 
@@ -75,7 +77,7 @@ final class FileWorker {
                 return;
             }
         }
-        int choice = random.nextInt(20);
+        int choice = random.nextInt(24);
         if (choice < 5 || files.isEmpty()) {
             create();
         } else if (choice < 8) {
@@ -88,9 +90,35 @@ final class FileWorker {
             replaceRegister();
         } else if (choice < 17) {
             lock();
-        } else {
+        } else if (choice < 20) {
             harm(choice - 17);
+        } else {
+            append(process, 1 + random.nextInt(MOST_APPENDS));
         }
+    }
+
+    /** Appends lines without a pause, as a busy writer does. */
+    private void append(FileSystemProcess process, int lines) {
+        if (process.tree().find(WholeAppends.FILE) == null) {
+            perform(
+                    new Operation.Create(WholeAppends.FILE),
+                    "create " + WholeAppends.FILE,
+                    made -> next(made.isDone()));
+            return;
+        }
+        String line = name + "/" + ++sequence + "-".repeat(random.nextInt(9)) + "end";
+        byte[] data = all.appends().send(line);
+        call((present, caller) -> present.append(WholeAppends.FILE, data, caller), "append " + line, outcome -> {
+            Acknowledgement acknowledgement = outcome.acknowledgement();
+            if (acknowledgement != null) {
+                all.appended(line, acknowledgement, process);
+            }
+            if (acknowledgement != null && lines > 1) {
+                append(process, lines - 1);
+            } else {
+                next(outcome.isDone());
+            }
+        });
     }
 
     private KnownFile anyFile() {
@@ -114,6 +142,11 @@ final class FileWorker {
     }
 
     private void perform(Operation operation, String what, Consumer<Outcome> then) {
+        call((process, caller) -> process.change(operation, caller), what, then);
+    }
+
+    private void call(
+            BiConsumer<FileSystemProcess, FileSystemProcess.Caller> request, String what, Consumer<Outcome> then) {
         FileSystemProcess process = machine.process();
         if (process == null) {
             then.accept(new Outcome(null, Errno.EACCES));
@@ -121,7 +154,7 @@ final class FileWorker {
         }
         Waiting waiting = new Waiting(process, what, then);
         all.begins(waiting);
-        process.change(operation, waiting::answer);
+        request.accept(process, waiting::answer);
     }
 
     /** A change that is under way. */
@@ -129,7 +162,8 @@ final class FileWorker {
         private final FileSystemProcess process;
         private final String what;
         private final Consumer<Outcome> then;
-        private long sinceNanos = all.nowNanos();
+        private final long askedNanos = all.nowNanos();
+        private long sinceNanos = askedNanos;
         private boolean isAnswered;
 
         private Waiting(FileSystemProcess process, String what, Consumer<Outcome> then) {
@@ -147,13 +181,8 @@ final class FileWorker {
             Acknowledgement acknowledgement = null;
             if (result.isOk()) {
                 acknowledgement = new Acknowledgement(
-                        machine.store().state(),
-                        machine.node().nodeId(),
-                        what,
-                        all.nowNanos(),
-                        all.isTorn(machine.node().nodeId()));
+                        machine.store().state(), machine.node().nodeId(), what, askedNanos, all.nowNanos());
                 if (isApplied) {
-                    process.acknowledged(acknowledgement);
                     all.acknowledged(acknowledgement, process);
                 }
             }

@@ -1,12 +1,16 @@
 package org.quorate.simulation.files;
 
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
+import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.files.TreeLineage.Point;
 
 /** The cluster file system of one machine: its data base, and the process while one runs. */
 public final class SimulatedFileSystem {
@@ -23,14 +27,31 @@ public final class SimulatedFileSystem {
     private final RandomSource random;
     private final int clockAhead;
     private @Nullable FileSystemProcess process;
+
+    /** The hashes of all that this machine has ever had in its commit log. */
+    private final Set<Long> logged = new HashSet<>();
+
     private int bootPids;
     private int boots;
 
-    SimulatedFileSystem(FileSystems all, SimulatedNode node, int position, TreeLineage lineage, RandomSource random) {
+    SimulatedFileSystem(FileSystems all, SimulatedNode node, TreeLineage lineage, RandomSource random) {
         this.all = all;
         this.node = node;
         this.random = random;
-        this.store = new SimulatedStore(lineage, position, (own, taken) -> all.taken(node.nodeId(), own, taken));
+        this.store = new SimulatedStore(lineage, new SimulatedStore.Listener() {
+            @Override
+            public void applied(Point point) {
+                // Without a process it is the empty tree of the first start.
+                if (process != null) {
+                    all.applied(process, point);
+                }
+            }
+
+            @Override
+            public void replaced(Point own, Point taken) {
+                all.replaced(node.nodeId(), own, taken);
+            }
+        });
         this.clockAhead = random.nextInt(CLOCKS_DIFFER_BY);
     }
 
@@ -45,6 +66,20 @@ public final class SimulatedFileSystem {
     /** The process; null if none runs. */
     public @Nullable FileSystemProcess process() {
         return process;
+    }
+
+    /** Notes what is pending in the commit log of the process. */
+    void noteLog(CommitLog log) {
+        for (long position = log.applied() + 1; position <= log.end(); position++) {
+            logged.add(log.hashAt(position));
+        }
+    }
+
+    boolean hasLogged(long hash) {
+        if (process != null) {
+            noteLog(process.commitLog());
+        }
+        return logged.contains(hash);
     }
 
     FileSystems all() {
@@ -89,7 +124,7 @@ public final class SimulatedFileSystem {
         int pid = FIRST_PID + node.nodeId() + 1000 * bootPids++;
         try {
             Tree tree = store.open(all.logOf(node.nodeId()), new Stamp(0, wallClock(), elapsedSeconds()));
-            FileSystemProcess started = new FileSystemProcess(this, pid, tree);
+            FileSystemProcess started = new FileSystemProcess(this, pid, tree, CommitLog.open(tree, store.logFile()));
             process = started;
             started.start();
         } catch (DamagedTreeException | StoreException failed) {

@@ -3,6 +3,7 @@ package org.quorate.simulation.files;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.quorate.clusterfs.commit.LogStorage;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.DamagedTreeException;
@@ -25,23 +26,26 @@ public final class SimulatedStore implements TreeStore {
 
     private final NavigableMap<Long, Row> rows = new TreeMap<>(Long::compareUnsigned);
     private final TreeLineage lineage;
-    private final int position;
-    private final Exchange exchange;
+    private final Listener listener;
+    private final LogStorage logFile = new SimulatedLogFile(() -> this.isFailing);
     private Point state;
     private boolean isFailing;
 
-    /** Hears that another tree takes the place of the own one. */
-    @FunctionalInterface
-    interface Exchange {
-        /** Told both versions, unsigned. */
-        void taken(long ownVersion, long version);
+    /** Hears of each new state of the stored tree, before the process can show it. */
+    interface Listener {
+        void applied(Point point);
+
+        void replaced(Point own, Point taken);
     }
 
-    SimulatedStore(TreeLineage lineage, int position, Exchange exchange) {
+    SimulatedStore(TreeLineage lineage, Listener listener) {
         this.lineage = lineage;
-        this.position = position;
-        this.exchange = exchange;
+        this.listener = listener;
         this.state = lineage.origin(0);
+    }
+
+    LogStorage logFile() {
+        return logFile;
     }
 
     /** Whether every commit from now on fails. */
@@ -56,7 +60,7 @@ public final class SimulatedStore implements TreeStore {
         }
         Tree tree = Tree.create(this, log, stamp);
         byte[] index = tree.index().encode();
-        moveTo(lineage.announced(index, state));
+        state = lineage.announced(index, state);
         return tree;
     }
 
@@ -85,7 +89,7 @@ public final class SimulatedStore implements TreeStore {
 
     /** The others are shown this tree. */
     void announce(byte[] index) {
-        moveTo(lineage.announced(index, state));
+        state = lineage.announced(index, state);
     }
 
     @Override
@@ -100,12 +104,12 @@ public final class SimulatedStore implements TreeStore {
             put(root, VERSION_ROW, change.rootType());
         }
         if (change.rootType() == EntryType.DIRECTORY) {
-            if (root != null) {
-                exchange.taken(state.version(), root.version());
-            }
-            moveTo(taken());
+            Point taken = taken();
+            listener.replaced(state, taken);
+            state = taken;
         } else {
-            moveTo(lineage.after(state, change));
+            state = lineage.after(state, change);
+            listener.applied(state);
         }
     }
 
@@ -125,11 +129,6 @@ public final class SimulatedStore implements TreeStore {
         if (isFailing) {
             throw new StoreException("begin transaction failed: disk I/O error");
         }
-    }
-
-    private void moveTo(Point next) {
-        state = next;
-        lineage.held(next, position);
     }
 
     private void put(Entry entry, FileName name, EntryType type) {

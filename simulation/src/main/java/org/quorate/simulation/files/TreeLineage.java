@@ -1,6 +1,7 @@
 package org.quorate.simulation.files;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
@@ -14,23 +15,7 @@ import org.quorate.simulation.RunHash;
  * same tree go through the same points, so who has which change is a matter of ancestry.
  */
 public final class TreeLineage {
-    private final int needed;
-    private final VotesOf votes;
     private final Map<Long, Point> announced = new HashMap<>();
-
-    /** How many votes a machine has. */
-    @FunctionalInterface
-    interface VotesOf {
-        int votes(int position);
-    }
-
-    /**
-     * @param needed votes of a majority
-     */
-    TreeLineage(int needed, VotesOf votes) {
-        this.needed = needed;
-        this.votes = votes;
-    }
 
     /** One state of a tree. */
     public static final class Point {
@@ -38,10 +23,6 @@ public final class TreeLineage {
         private final long version;
         private final int depth;
         private final Map<Long, Point> next = new HashMap<>(2);
-        private long holders;
-        private int heldVotes;
-        private boolean established;
-        private boolean strayed;
 
         private Point(@Nullable Point parent, long version) {
             this.parent = parent;
@@ -54,23 +35,25 @@ public final class TreeLineage {
             return version;
         }
 
-        /** Whether the data bases of a majority have had it, or what came of it. */
-        public boolean isEstablished() {
-            return established;
+        /** Returns the other states that continue the state before this one. */
+        List<Point> siblings() {
+            return parent == null
+                    ? List.of()
+                    : parent.next.values().stream().filter(each -> each != this).toList();
         }
 
-        /** Whether a node had it, and a majority had not, when that node left the majority or its process ended. */
-        public boolean hasStrayed() {
-            return strayed;
-        }
-
-        /** The first state on the way from {@code earlier} to this one. */
-        public Point firstAfter(Point earlier) {
-            Point at = this;
-            while (at.depth > earlier.depth + 1 && at.parent != null) {
-                at = at.parent;
+        /**
+         * Returns the state after the first change on the way from an earlier state to this one; null if there was no change.
+         *
+         * @param earlier null for the empty tree with which a machine began
+         */
+        @Nullable
+        Point firstChangeAfter(@Nullable Point earlier) {
+            Point first = null;
+            for (Point at = this; at != null && at != earlier && at.version > 1; at = at.parent) {
+                first = at;
             }
-            return at;
+            return first;
         }
 
         /** Whether a tree in this state has gone through {@code other}. */
@@ -111,23 +94,6 @@ public final class TreeLineage {
         Entry root = change.root();
         long version = root == null ? before.version : root.version();
         return before.next.computeIfAbsent(fingerprint(change), key -> new Point(before, version));
-    }
-
-    /** A machine's data base has this now. */
-    void held(Point point, int position) {
-        long bit = 1L << position;
-        for (Point at = point; at != null && (at.holders & bit) == 0; at = at.parent) {
-            at.holders |= bit;
-            at.heldVotes += votes.votes(position);
-            at.established |= at.heldVotes >= needed;
-        }
-    }
-
-    /** A node with this leaves the majority, or its process ends. */
-    static void strays(Point point) {
-        for (Point at = point; at != null && !at.established && !at.strayed; at = at.parent) {
-            at.strayed = true;
-        }
     }
 
     /** A member shows its index to the others: equal trees are one state, however they came about. */

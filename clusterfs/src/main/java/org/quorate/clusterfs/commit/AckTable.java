@@ -1,0 +1,75 @@
+package org.quorate.clusterfs.commit;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.quorate.clusterfs.message.ProcessId;
+
+/** The latest acknowledgement of each member in one term. The caller has checked each against its own log. */
+public final class AckTable {
+    private static final Ack NOTHING = new Ack(0, 0, 0);
+
+    private final Map<ProcessId, Ack> acks = new TreeMap<>();
+    private final Predicate<List<ProcessId>> isInEveryQuorum;
+
+    /** @param isInEveryQuorum whether every possible quorum has the node of one of the given members in it */
+    public AckTable(Collection<ProcessId> members, Predicate<List<ProcessId>> isInEveryQuorum) {
+        members.forEach(member -> acks.put(member, NOTHING));
+        this.isInEveryQuorum = isInEveryQuorum;
+    }
+
+    /** Notes an acknowledgement. That of a process which is no member counts for nothing. */
+    public void put(ProcessId member, Ack ack) {
+        acks.replace(member, ack);
+    }
+
+    /** Returns the position up to which every member has the log. */
+    public long receivedByAll() {
+        long least = Long.MAX_VALUE;
+        for (Ack ack : acks.values()) {
+            least = Math.min(least, ack.received());
+        }
+        return least;
+    }
+
+    /** Returns the position up to which a majority has the log. */
+    public long receivedByMajority() {
+        return ofMajority(Ack::received, 0);
+    }
+
+    /**
+     * Returns the position up to which the log is committed. A majority that has merely received a change is not enough: when a ring breaks,
+     * a member may deliver another change at the same position, and the survivors could not tell which of the two the absent members had.
+     *
+     * @param known a position that is known to be committed
+     */
+    public long committed(long known) {
+        return ofMajority(Ack::confirmed, Math.max(known, receivedByAll()));
+    }
+
+    private long ofMajority(ToLongFunction<Ack> position, long atLeast) {
+        long best = atLeast;
+        for (Ack candidate : acks.values()) {
+            long at = position.applyAsLong(candidate);
+            if (at > best && isInEveryQuorum.test(members(ack -> position.applyAsLong(ack) >= at))) {
+                best = at;
+            }
+        }
+        return best;
+    }
+
+    /** Returns the members that have not acknowledged a position, ascending. */
+    public List<ProcessId> lacking(long position) {
+        return members(ack -> ack.received() < position);
+    }
+
+    private List<ProcessId> members(Predicate<Ack> condition) {
+        return acks.entrySet().stream()
+                .filter(entry -> condition.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

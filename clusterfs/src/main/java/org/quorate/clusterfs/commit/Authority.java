@@ -1,0 +1,13 @@
+package org.quorate.clusterfs.commit;
+
+/** The right by which a group may write, from the weakest to the strongest. The ordinals are on the wire. */
+public enum Authority {
+    /** The group may not write. */
+    NONE,
+    /** The ring is quorate only because an operator has lowered the expected votes, so another partition may be quorate, too. */
+    FORCED,
+    /** The ring is quorate, but some of its votes come from a QDevice, a tie breaker or nodes that run no file system. */
+    QUORUM,
+    /** The members themselves have more than half of the nodes' configured votes. Any two such groups have a node in common. */
+    MAJORITY
+}

@@ -1,0 +1,216 @@
+package org.quorate.clusterfs.commit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.journal.TreeVersion;
+import org.quorate.clusterfs.tree.StoreException;
+import org.quorate.clusterfs.tree.Tree;
+
+/**
+ * The commit log of this node's tree. Each method that changes it returns when the change would survive a kill of the process. One thread
+ * owns it.
+ *
+ * <p>If a method throws {@link StoreException}, the log in memory is still right, but the caller must not tell others of it.
+ */
+public final class CommitLog {
+    /** The file is rewritten when this many bytes have been appended to it. */
+    private static final int COMPACT_AFTER_BYTES = 4 << 20;
+
+    /** With so many pending changes, or so many bytes in them, new changes wait on the nodes that make them. */
+    private static final int MOST_PENDING = 1024;
+
+    private static final int MOST_PENDING_BYTES = 16 << 20;
+
+    private record Pending(Proposal proposal, long hash) {}
+
+    private final Tree tree;
+    private final LogStorage storage;
+    private final List<Pending> pending = new ArrayList<>();
+    private long pendingBytes;
+    private long promised;
+    private LogState.Term term = LogState.Term.NONE;
+    private long applied;
+    private long hash;
+    private long confirmed;
+    private @Nullable Fork fork;
+
+    /** Whether the file ends with a whole record and agrees with this object, so that records can be appended. */
+    private boolean isFileCurrent;
+
+    private long appendedBytes;
+
+    private CommitLog(Tree tree, LogStorage storage) {
+        this.tree = tree;
+        this.storage = storage;
+    }
+
+    /**
+     * Reads the log that belongs to a tree which has just been loaded. Nothing is written yet.
+     *
+     * @throws StoreException if the file is there and cannot be read
+     */
+    public static CommitLog open(Tree tree, LogStorage storage) throws StoreException {
+        CommitLog log = new CommitLog(tree, storage);
+        LogRecords records = new LogRecords(storage.read());
+        log.promised = records.promised();
+        log.set(records.stateFor(log.treeVersion()));
+        return log;
+    }
+
+    private TreeVersion treeVersion() {
+        return TreeVersion.of(tree.root());
+    }
+
+    private void set(LogState state) {
+        term = state.term();
+        applied = state.applied();
+        hash = state.hash();
+        confirmed = state.confirmed();
+        fork = state.fork();
+        pending.clear();
+        pendingBytes = 0;
+        state.pending().forEach(this::add);
+    }
+
+    private void add(Proposal proposal) {
+        pending.add(new Pending(proposal, proposal.hashAfter(hashAt(end()))));
+        pendingBytes += proposal.message().body().length;
+    }
+
+    public LogState state() {
+        List<Proposal> proposals = pending.stream().map(Pending::proposal).toList();
+        return new LogState(term, applied, hash, confirmed, proposals, treeVersion(), fork);
+    }
+
+    /** Returns the highest term number in which this node has agreed to take part. */
+    public long promised() {
+        return promised;
+    }
+
+    /** Returns the position of the last change that was applied to the tree. */
+    public long applied() {
+        return applied;
+    }
+
+    /** Returns the position of the last change that was received. */
+    public long end() {
+        return applied + pending.size();
+    }
+
+    /** @param position from {@link #applied} to {@link #end} */
+    public long hashAt(long position) {
+        return position == applied
+                ? hash
+                : pending.get((int) (position - applied - 1)).hash();
+    }
+
+    /** Returns the acknowledgement of all that the log has. */
+    public Ack ack() {
+        return new Ack(end(), hashAt(end()), confirmed);
+    }
+
+    /** Returns the first pending change. There must be one. */
+    public Proposal first() {
+        return pending.getFirst().proposal();
+    }
+
+    /** Returns null if a quorum wrote every change in the tree. */
+    public @Nullable Fork fork() {
+        return fork;
+    }
+
+    /** Returns whether this node should hold back new changes until some are committed. */
+    public boolean isFull() {
+        return pending.size() >= MOST_PENDING || pendingBytes >= MOST_PENDING_BYTES;
+    }
+
+    /** Agrees to take part in a term, so that no later group with this node chooses the same number. */
+    public void promise(long number) throws StoreException {
+        promised = number;
+        write(LogRecords.promised(number));
+    }
+
+    public void append(Proposal proposal) throws StoreException {
+        add(proposal);
+        write(LogRecords.received(proposal));
+    }
+
+    /** Notes that a majority has the log up to a position, which is at most {@link #end}. */
+    public void confirm(long position) throws StoreException {
+        if (position > confirmed) {
+            confirmed = position;
+            write(LogRecords.confirmed(position));
+        }
+    }
+
+    /** Notes that the first pending change has been applied to the tree. */
+    public void markApplied() throws StoreException {
+        Pending first = pending.removeFirst();
+        pendingBytes -= first.proposal().message().body().length;
+        hash = first.hash();
+        confirmed = Math.max(confirmed, ++applied);
+        write(LogRecords.applied(treeVersion()));
+    }
+
+    /** Notes the log that will hold once the leader's tree has replaced this one, in case the process is killed before {@link #adopt}. */
+    public void prepareTakeover(LogState next) throws StoreException {
+        ensureStored();
+        append(LogRecords.takeover(next));
+    }
+
+    /** Replaces the whole log by one that belongs to the present tree. */
+    public void adopt(LogState next) throws StoreException {
+        // The beginning and the end of a fork must survive a power failure.
+        isFileCurrent &= Objects.equals(fork, next.fork());
+        set(next);
+        write(LogRecords.state(promised, next));
+    }
+
+    /**
+     * Prepares the tree of a cluster for changes in local mode. The pending changes are applied first, because another node may have
+     * acknowledged them.
+     *
+     * @param id a number that no other node chooses
+     * @param localSeconds this node's monotonic clock
+     */
+    public void enterLocalMode(long id, long localSeconds) throws StoreException {
+        LogState state = state();
+        adopt(state.withFork(state.forked(id)));
+        while (!pending.isEmpty()) {
+            var _ = tree.apply(first().operation(tree), first().stamp(localSeconds));
+            if (tree.hasFailed()) {
+                throw new StoreException("a pending change cannot be applied to the database");
+            }
+            markApplied();
+        }
+    }
+
+    /** Rewrites the file if it has not been written yet, or if writing has failed. */
+    public void ensureStored() throws StoreException {
+        if (!isFileCurrent) {
+            storage.replace(LogRecords.state(promised, state()));
+            isFileCurrent = true;
+            appendedBytes = 0;
+        }
+    }
+
+    /** Stores a change that this object has made already. */
+    private void write(byte[] record) throws StoreException {
+        isFileCurrent &= appendedBytes < COMPACT_AFTER_BYTES + pendingBytes;
+        if (isFileCurrent) {
+            append(record);
+        } else {
+            ensureStored();
+        }
+    }
+
+    private void append(byte[] record) throws StoreException {
+        isFileCurrent = false;
+        // After a power failure a fork is recognized only if the tree is at most one change ahead of the log.
+        storage.append(record, fork != null);
+        isFileCurrent = true;
+        appendedBytes += record.length;
+    }
+}

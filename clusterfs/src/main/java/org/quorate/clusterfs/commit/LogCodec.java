@@ -1,0 +1,132 @@
+package org.quorate.clusterfs.commit;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.quorate.base.wire.Endian;
+import org.quorate.clusterfs.journal.TreeVersion;
+import org.quorate.clusterfs.message.Decoded;
+import org.quorate.clusterfs.message.Message;
+import org.quorate.clusterfs.message.OperationBody;
+import org.quorate.clusterfs.message.ProcessId;
+
+/** The encoding of the commit log's parts, on the wire and on the disk (spec 60 §4.9). All numbers are little-endian. */
+final class LogCodec {
+
+    private LogCodec() {}
+
+    /** Collects the bytes of one message or record. */
+    static final class Writer {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final byte[] number = new byte[Long.BYTES];
+
+        Writer u8(int value) {
+            bytes.write(value);
+            return this;
+        }
+
+        Writer u32(int value) {
+            Endian.LITTLE.putInt(number, 0, value);
+            bytes.write(number, 0, Integer.BYTES);
+            return this;
+        }
+
+        Writer u64(long value) {
+            Endian.LITTLE.putLong(number, 0, value);
+            bytes.write(number, 0, Long.BYTES);
+            return this;
+        }
+
+        Writer tree(TreeVersion tree) {
+            return u64(tree.version()).u32(tree.writer()).u32(tree.mtime());
+        }
+
+        Writer proposal(Proposal proposal) {
+            byte[] message = proposal.message().encode();
+            u32(proposal.sender().nodeId()).u32(proposal.sender().pid()).u32(message.length);
+            bytes.writeBytes(message);
+            return this;
+        }
+
+        Writer state(LogState state) {
+            u64(state.term().number()).u8(state.term().isOfMajority() ? 1 : 0);
+            u64(state.applied()).u64(state.hash()).u64(state.confirmed()).tree(state.tree());
+            u32(state.pending().size());
+            state.pending().forEach(this::proposal);
+            Fork fork = state.fork();
+            u8(fork == null ? 0 : 1);
+            if (fork != null) {
+                u64(fork.id()).u64(fork.base()).u32(fork.inherited().size());
+                fork.inherited().forEach(this::u64);
+            }
+            return this;
+        }
+
+        byte[] toBytes() {
+            return bytes.toByteArray();
+        }
+    }
+
+    /** Reads bytes that may be malformed. Bytes after the last field are ignored, so that a later release can add fields. */
+    static <T> Decoded<T> decode(String what, byte[] bytes, Function<ByteBuffer, T> reader) {
+        try {
+            return Decoded.of(reader.apply(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN)));
+        } catch (BufferUnderflowException tooShort) {
+            return Decoded.malformed("%s of %d bytes is too short".formatted(what, bytes.length));
+        } catch (IllegalArgumentException malformed) {
+            return Decoded.malformed("%s is malformed: %s".formatted(what, malformed.getMessage()));
+        }
+    }
+
+    static TreeVersion tree(ByteBuffer in) {
+        return new TreeVersion(in.getLong(), in.getInt(), in.getInt());
+    }
+
+    static Proposal proposal(ByteBuffer in) {
+        ProcessId sender = new ProcessId(in.getInt(), in.getInt());
+        byte[] bytes = new byte[count(in)];
+        in.get(bytes);
+        if (!(Message.decode(bytes).orThrow() instanceof Message.Normal message)
+                || !OperationBody.isSubtype(message.subtype())) {
+            throw new IllegalArgumentException("a pending message is no change");
+        }
+        // A change that cannot be applied must not get into a log, because it would be carried from term to term.
+        var _ = OperationBody.decode(message.subtype(), message.body()).orThrow();
+        return new Proposal(sender, message);
+    }
+
+    static LogState state(ByteBuffer in) {
+        LogState.Term term = new LogState.Term(in.getLong(), in.get() != 0);
+        long applied = in.getLong();
+        long hash = in.getLong();
+        long confirmed = in.getLong();
+        TreeVersion tree = tree(in);
+        List<Proposal> pending = list(in, LogCodec::proposal);
+        if (applied < 0 || confirmed < applied || confirmed - applied > pending.size()) {
+            throw new IllegalArgumentException("the confirmed position is outside of the log");
+        }
+        Fork fork = in.get() == 0 ? null : new Fork(in.getLong(), in.getLong(), list(in, ByteBuffer::getLong));
+        return new LogState(term, applied, hash, confirmed, pending, tree, fork);
+    }
+
+    private static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> reader) {
+        List<T> list = new ArrayList<>();
+        for (int left = count(in); left > 0; left--) {
+            list.add(reader.apply(in));
+        }
+        return list;
+    }
+
+    /** Each counted item takes at least one byte, which bounds what is allocated. */
+    private static int count(ByteBuffer in) {
+        int count = in.getInt();
+        if (count < 0 || count > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        return count;
+    }
+}

@@ -1,0 +1,176 @@
+package org.quorate.clusterfs.commit;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.wire.Endian;
+import org.quorate.clusterfs.journal.TreeVersion;
+import org.quorate.clusterfs.message.Decoded;
+
+/**
+ * The records in the file of a commit log, and what a start makes of them.
+ *
+ * <pre>
+ * off size
+ *   0    4 length n of the rest after this header
+ *   4    4 CRC32C of the rest
+ *   8    1 type
+ *   9  n-1 body
+ * </pre>
+ */
+final class LogRecords {
+    private static final int HEADER = 8;
+
+    /** The promised term and the whole log. The file begins with such a record. */
+    private static final int STATE = 1;
+
+    /** The log that holds if the leader's tree, which is about to be stored, has been stored. */
+    private static final int TAKEOVER = 2;
+
+    private static final int PROMISED = 3;
+    private static final int RECEIVED = 4;
+    private static final int CONFIRMED = 5;
+
+    /** The first pending change was applied; the body is the resulting version of the tree. */
+    private static final int APPLIED = 6;
+
+    private long promised;
+    private @Nullable LogState base;
+    private @Nullable LogState takeover;
+    private final List<Proposal> changes = new ArrayList<>();
+    private int applied;
+    private long confirmed;
+    private TreeVersion tree = TreeVersion.NONE;
+
+    static byte[] state(long promised, LogState state) {
+        return framed(body(STATE).u64(promised).state(state));
+    }
+
+    static byte[] takeover(LogState state) {
+        return framed(body(TAKEOVER).state(state));
+    }
+
+    static byte[] promised(long term) {
+        return framed(body(PROMISED).u64(term));
+    }
+
+    static byte[] received(Proposal proposal) {
+        return framed(body(RECEIVED).proposal(proposal));
+    }
+
+    static byte[] confirmed(long position) {
+        return framed(body(CONFIRMED).u64(position));
+    }
+
+    static byte[] applied(TreeVersion tree) {
+        return framed(body(APPLIED).tree(tree));
+    }
+
+    private static LogCodec.Writer body(int type) {
+        return new LogCodec.Writer().u64(0).u8(type);
+    }
+
+    private static byte[] framed(LogCodec.Writer writer) {
+        byte[] record = writer.toBytes();
+        Endian.LITTLE.putInt(record, 0, record.length - HEADER);
+        Endian.LITTLE.putInt(record, 4, checksum(record, HEADER, record.length - HEADER));
+        return record;
+    }
+
+    private static int checksum(byte[] bytes, int offset, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, offset, length);
+        return (int) crc.getValue();
+    }
+
+    /** Reads a file up to its first damaged record. A record that a kill has torn was never acknowledged. */
+    LogRecords(byte[] file) {
+        int offset = 0;
+        while (file.length - offset > HEADER) {
+            int length = Endian.LITTLE.getInt(file, offset);
+            int start = offset + HEADER;
+            if (length <= 0
+                    || length > file.length - start
+                    || Endian.LITTLE.getInt(file, offset + 4) != checksum(file, start, length)
+                    || LogCodec.decode("a record", Arrays.copyOfRange(file, start, start + length), this::read)
+                            instanceof Decoded.Malformed<?>) {
+                return;
+            }
+            offset = start + length;
+        }
+    }
+
+    private LogRecords read(ByteBuffer in) {
+        int type = in.get();
+        takeover = null;
+        switch (type) {
+            case STATE -> {
+                promised = in.getLong();
+                begin(LogCodec.state(in));
+            }
+            case TAKEOVER -> takeover = LogCodec.state(in);
+            case PROMISED -> promised = in.getLong();
+            case RECEIVED -> changes.add(LogCodec.proposal(in));
+            case CONFIRMED -> confirmed = in.getLong();
+            case APPLIED -> {
+                if (applied == changes.size()) {
+                    throw new IllegalArgumentException("nothing is pending");
+                }
+                tree = LogCodec.tree(in);
+                applied++;
+            }
+            default -> throw new IllegalArgumentException("unknown type " + type);
+        }
+        return this;
+    }
+
+    private void begin(LogState state) {
+        base = state;
+        changes.clear();
+        changes.addAll(state.pending());
+        applied = 0;
+        confirmed = state.confirmed();
+        tree = state.tree();
+    }
+
+    long promised() {
+        return promised;
+    }
+
+    /**
+     * Returns the log that belongs to the stored tree. The tree is written before the record that says so, and a kill may have come between
+     * the two. Any other difference means that another program or a power failure has changed the tree; then no change is pending.
+     */
+    LogState stateFor(TreeVersion stored) {
+        LogState first = base;
+        if (first == null) {
+            return LogState.unknown(stored, null);
+        }
+        if (takeover != null && takeover.tree().equals(stored)) {
+            return takeover;
+        }
+        LogState all =
+                new LogState(first.term(), first.applied(), first.hash(), confirmed, changes, tree, first.fork());
+        if (tree.equals(stored)) {
+            return all.skip(applied, stored);
+        }
+        boolean isOneAhead = stored.version() == tree.version() + 1
+                && applied < changes.size()
+                && stored.writer() == changes.get(applied).sender().nodeId();
+        return isOneAhead ? all.skip(applied + 1, stored) : LogState.unknown(stored, forkOf(first.fork(), stored));
+    }
+
+    /**
+     * A fork lasts through changes in local mode, whose writer is 0, and through a power failure. It ends if another release has used the
+     * tree in a cluster, because nothing is known of the quorum there.
+     */
+    private @Nullable Fork forkOf(@Nullable Fork fork, TreeVersion stored) {
+        boolean isStillForked = fork != null
+                && Long.compareUnsigned(stored.version(), fork.base()) >= 0
+                && (stored.writer() == 0 || Long.compareUnsigned(stored.version(), tree.version() + 1) <= 0);
+        return isStillForked ? fork : null;
+    }
+}

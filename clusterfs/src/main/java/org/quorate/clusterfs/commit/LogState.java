@@ -1,0 +1,84 @@
+package org.quorate.clusterfs.commit;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.journal.TreeVersion;
+
+/**
+ * A commit log at one moment, as members show it to each other and as it is stored. Positions count the changes of a term from 1.
+ *
+ * @param term the term in which the log was last extended
+ * @param applied the position of the last change that was applied to the tree
+ * @param hash the hash of all changes up to that position; {@link #UNKNOWN_HASH} if the tree was changed without the log
+ * @param confirmed the position up to which this node knows that a majority has the same changes; at least {@code applied}
+ * @param pending the changes after {@code applied}, in order
+ * @param tree the state of the tree to which the pending changes belong
+ * @param fork null if a quorum wrote every change in the tree
+ */
+public record LogState(
+        Term term,
+        long applied,
+        long hash,
+        long confirmed,
+        List<Proposal> pending,
+        TreeVersion tree,
+        @Nullable Fork fork) {
+
+    /** No two logs match by this hash. */
+    public static final long UNKNOWN_HASH = 0;
+
+    /**
+     * A period in which one group of members may write.
+     *
+     * @param number is higher than that of every term in which one of the members took part before
+     * @param isOfMajority whether the group had {@link Authority#MAJORITY}
+     */
+    public record Term(long number, boolean isOfMajority) {
+        /** The tree was not written through the log. */
+        public static final Term NONE = new Term(0, false);
+    }
+
+    /** Copies the list. */
+    public LogState {
+        pending = List.copyOf(pending);
+    }
+
+    /** Returns the state of a tree whose history the log does not know. */
+    public static LogState unknown(TreeVersion tree, @Nullable Fork fork) {
+        return new LogState(Term.NONE, 0, UNKNOWN_HASH, 0, List.of(), tree, fork);
+    }
+
+    /** Returns the log with which a new term begins. Its pending changes have to be acknowledged again. */
+    public LogState inTerm(Term next) {
+        return new LogState(next, 0, hash, 0, pending, tree, fork);
+    }
+
+    public LogState withFork(@Nullable Fork next) {
+        return new LogState(term, applied, hash, confirmed, pending, tree, next);
+    }
+
+    /** Returns the existing fork, or a new one that begins at this state. */
+    public Fork forked(long id) {
+        return fork != null ? fork : new Fork(id, tree.version(), hashes());
+    }
+
+    /** Returns the hash at {@code applied}, followed by the hash after each pending change. */
+    List<Long> hashes() {
+        List<Long> hashes = new ArrayList<>(List.of(hash));
+        pending.forEach(proposal -> hashes.add(proposal.hashAfter(hashes.getLast())));
+        return hashes;
+    }
+
+    /** Returns the state after the first {@code count} pending changes were applied and gave the tree {@code result}. */
+    LogState skip(int count, TreeVersion result) {
+        return new LogState(
+                term,
+                applied + count,
+                hashes().get(count),
+                Math.max(confirmed, applied + count),
+                pending.subList(count, pending.size()),
+                result,
+                fork);
+    }
+}

@@ -1,0 +1,38 @@
+package org.quorate.clusterfs.commit;
+
+import org.quorate.clusterfs.tree.StoreException;
+
+/** The file of a commit log. What a call has written survives the end of the process. */
+public interface LogStorage {
+
+    /** Keeps nothing: for tests without a disk. */
+    LogStorage NONE = new LogStorage() {
+        @Override
+        public byte[] read() {
+            return new byte[0];
+        }
+
+        @Override
+        public void replace(byte[] content) {
+            // There is no file.
+        }
+
+        @Override
+        public void append(byte[] record, boolean isDurable) {
+            // There is no file.
+        }
+    };
+
+    /** Returns the whole content; no bytes if there is no file. */
+    byte[] read() throws StoreException;
+
+    /** Replaces the content atomically. The new content survives a power failure. */
+    void replace(byte[] content) throws StoreException;
+
+    /**
+     * Appends to the content that {@link #replace} gave the file. After a failure a part of the record may be there.
+     *
+     * @param isDurable whether the record must survive a power failure
+     */
+    void append(byte[] record, boolean isDurable) throws StoreException;
+}

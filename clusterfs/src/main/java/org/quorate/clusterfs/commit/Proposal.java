@@ -1,0 +1,56 @@
+package org.quorate.clusterfs.commit;
+
+import java.util.zip.CRC32C;
+import org.quorate.clusterfs.message.Message;
+import org.quorate.clusterfs.message.OperationBody;
+import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.tree.Operation;
+import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.Tree;
+
+/**
+ * A change in the commit log.
+ *
+ * @param message has a body that decodes to an operation
+ */
+public record Proposal(ProcessId sender, Message.Normal message) {
+
+    /** Returns the operation to apply to the tree now. An atomic append gets the present end of its file as its offset. */
+    public Operation operation(Tree tree) {
+        Operation operation =
+                OperationBody.decode(message.subtype(), message.body()).orThrow();
+        return operation instanceof Operation.Write write && write.isAtomicAppend()
+                ? Operation.Write.atEnd(write.path(), tree.find(write.path()), write.data())
+                : operation;
+    }
+
+    /**
+     * Returns the writer and time with which every node applies the change.
+     *
+     * @param localSeconds this node's monotonic clock
+     */
+    public Stamp stamp(long localSeconds) {
+        return new Stamp(sender.nodeId(), message.time(), localSeconds);
+    }
+
+    /**
+     * Returns the hash of a log that has the hash {@code before} and then gets this change. It detects accidents only: the members of the
+     * group trust each other.
+     */
+    long hashAfter(long before) {
+        CRC32C body = new CRC32C();
+        body.update(message.body());
+        long hash = mix(before, (long) sender.nodeId() << 32 | Integer.toUnsignedLong(sender.pid()));
+        hash = mix(hash, message.count());
+        hash = mix(hash, (long) message.time() << 32 | body.getValue());
+        return mix(hash, message.subtype());
+    }
+
+    /** This is the finalizer of SplitMix64. */
+    private static long mix(long hash, long value) {
+        long mixed = (hash ^ value) + 0x9E3779B97F4A7C15L;
+        mixed = (mixed ^ mixed >>> 30) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
+        return mixed ^ mixed >>> 31;
+    }
+}

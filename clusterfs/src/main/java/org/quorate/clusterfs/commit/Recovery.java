@@ -1,0 +1,104 @@
+package org.quorate.clusterfs.commit;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.clusterfs.journal.TreeVersion;
+
+/**
+ * What the members of a new group conclude from their commit logs: whose tree may not lead, and which pending changes are carried over.
+ * Every member computes the same.
+ */
+public final class Recovery {
+    /** This is the order in which pmxcfs chooses a leader (spec 60 §4.6). */
+    private static final Comparator<TreeVersion> NEWER = Comparator.comparing(
+                    TreeVersion::version, Long::compareUnsigned)
+            .thenComparing(TreeVersion::mtime, Integer::compareUnsigned);
+
+    /**
+     * A log with nothing pending has nothing to protect, whatever its term. Of the logs of one term each has all that every member
+     * acknowledged, and the one that is confirmed furthest has all that a majority confirmed.
+     */
+    private static final Comparator<LogState> MORE_COMPLETE = Comparator.comparing(
+                    (LogState log) -> !log.pending().isEmpty())
+            .thenComparingLong(log -> log.term().number())
+            .thenComparingLong(LogState::confirmed)
+            .thenComparingLong(log -> log.applied() + log.pending().size());
+
+    private final List<LogState> logs;
+    private final List<LogState> withoutLog;
+
+    /**
+     * @param logs of the members that have a commit log, ascending by member; at least one
+     * @param others the trees of the members that have none
+     */
+    public Recovery(List<LogState> logs, Collection<TreeVersion> others) {
+        this.logs = List.copyOf(logs);
+        this.withoutLog =
+                others.stream().map(tree -> LogState.unknown(tree, null)).toList();
+    }
+
+    /**
+     * Returns whether a member's tree must not lead, because it was changed without a quorum and lacks something that a quorum wrote. At
+     * least one member does not yield.
+     */
+    public boolean yields(LogState log) {
+        Fork fork = log.fork();
+        return fork != null
+                && Stream.concat(logs.stream(), withoutLog.stream())
+                        .anyMatch(other -> !other.tree().equals(log.tree()) && isMissingIn(fork, other));
+    }
+
+    private static boolean isMissingIn(Fork fork, LogState other) {
+        Fork theirs = other.fork();
+        if (theirs != null) {
+            return Long.compareUnsigned(theirs.base(), fork.base()) > 0;
+        }
+        long end = other.hashes().getLast();
+        boolean isInherited = end != LogState.UNKNOWN_HASH && fork.inherited().contains(end);
+        // A pending change may have been committed by a node that is absent.
+        long reach = other.tree().version() + other.pending().size();
+        return Long.compareUnsigned(reach, fork.base()) > 0 && !isInherited;
+    }
+
+    /** Returns the log of the member that has the best tree, unless a member without a log has a tree of a higher version. */
+    public Optional<LogState> best() {
+        return logs.stream()
+                .filter(log -> !yields(log))
+                .max(Comparator.comparing(LogState::tree, NEWER))
+                .filter(best -> withoutLog.stream()
+                        .allMatch(other -> Long.compareUnsigned(
+                                        other.tree().version(), best.tree().version())
+                                <= 0));
+    }
+
+    /** Returns the log that continues the leader's tree. It has every change that may have been committed and that this tree lacks. */
+    public LogState continuing(LogState leader) {
+        List<LogState> candidates =
+                logs.stream().flatMap(log -> rebased(log, leader).stream()).toList();
+        // The members of a majority's term began with all that earlier majorities had committed. What else is pending
+        // of those is obsolete.
+        long latestMajority = candidates.stream()
+                .map(LogState::term)
+                .filter(LogState.Term::isOfMajority)
+                .mapToLong(LogState.Term::number)
+                .max()
+                .orElse(0);
+        return candidates.stream()
+                .filter(log -> !log.term().isOfMajority() || log.term().number() == latestMajority)
+                .max(MORE_COMPLETE)
+                .orElse(leader)
+                .withFork(leader.fork());
+    }
+
+    /** Returns what a log has beyond the leader's tree; empty if it does not reach that tree. */
+    private static Optional<LogState> rebased(LogState log, LogState leader) {
+        if (log.tree().equals(leader.tree())) {
+            return Optional.of(log);
+        }
+        int applied = leader.hash() == LogState.UNKNOWN_HASH ? -1 : log.hashes().indexOf(leader.hash());
+        return applied > 0 ? Optional.of(log.skip(applied, leader.tree())) : Optional.empty();
+    }
+}

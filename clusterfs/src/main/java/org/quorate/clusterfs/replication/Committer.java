@@ -1,0 +1,202 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.Ack;
+import org.quorate.clusterfs.commit.AckTable;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.Proposal;
+import org.quorate.clusterfs.message.Extension;
+import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.StoreException;
+
+/**
+ * A member's work within a term: it logs each delivered change, acknowledges it, and applies it when it is committed. All members count the
+ * same acknowledgements in the same order, their own included, so they apply a change at the same place in the group's order.
+ */
+final class Committer {
+    private final StateMachine machine;
+    private final TreeReplication files;
+    private final CommitLog log;
+
+    /**
+     * The message counts of this process's callers, by the hash that the log has after their change. The sender and count in a carried
+     * change would not do, because a process may have the same pid after a reboot.
+     */
+    private final Map<Long, Long> callers = new LinkedHashMap<>();
+
+    private AckTable acks = new AckTable(List.of(), members -> false);
+    private long committed;
+    private Ack sent = new Ack(0, 0, 0);
+
+    /** Whether all members have adopted the term. Before that, some would drop an acknowledgement. */
+    private boolean isOpen;
+
+    /** One acknowledgement is under way at a time. The next covers all that arrived meanwhile, so concurrent writers share it. */
+    private boolean isAckUnderWay;
+
+    /** Whether a member is late, so that the others confirm what they have, and commit without it. */
+    private boolean isConfirming;
+
+    private boolean hasDiverged;
+
+    Committer(StateMachine machine, TreeReplication files, CommitLog log) {
+        this.machine = machine;
+        this.files = files;
+        this.log = log;
+    }
+
+    /** The log has been replaced at the end of an exchange. Callers whose changes are no longer pending learn nothing of their result. */
+    void begin() {
+        acks = new AckTable(machine.members().all(), files.quorum()::isInEveryQuorum);
+        committed = log.applied();
+        sent = new Ack(log.applied(), log.hashAt(log.applied()), log.applied());
+        isOpen = false;
+        isAckUnderWay = false;
+        isConfirming = false;
+        hasDiverged = false;
+        Set<Long> pending = new HashSet<>();
+        for (long position = log.applied() + 1; position <= log.end(); position++) {
+            pending.add(log.hashAt(position));
+        }
+        List<Long> lost = new ArrayList<>();
+        callers.entrySet().removeIf(caller -> !pending.contains(caller.getKey()) && lost.add(caller.getValue()));
+        lost.forEach(count -> machine.answer(count, Result.refused(Errno.EBUSY)));
+    }
+
+    /** All members have adopted the term. */
+    void open() throws StoreException {
+        isOpen = true;
+        advance();
+    }
+
+    void append(Proposal proposal) throws StoreException {
+        try {
+            log.append(proposal);
+        } finally {
+            // If the change could not be stored, its caller is told so with the others.
+            if (proposal.sender().equals(machine.self())) {
+                callers.put(log.hashAt(log.end()), proposal.message().count());
+            }
+        }
+        advance();
+    }
+
+    void acknowledged(ProcessId sender, Ack ack) throws StoreException {
+        isAckUnderWay &= !sender.equals(machine.self());
+        if (ack.received() > log.end()
+                || (ack.received() >= log.applied() && ack.hash() != log.hashAt(ack.received()))) {
+            diverged(sender);
+            return;
+        }
+        acks.put(sender, ack);
+        isConfirming &= acks.receivedByAll() <= committed;
+        committed = acks.committed(committed);
+        advance();
+    }
+
+    /** When a ring changes, members that stay in the group may deliver different messages (spec 20 §7.6). */
+    private void diverged(ProcessId sender) {
+        if (!hasDiverged) {
+            hasDiverged = true;
+            machine.log(Level.NOTICE, sender + " has received other changes than this node - trigger resync");
+            machine.restartExchange();
+        }
+    }
+
+    private void advance() throws StoreException {
+        if (!isOpen) {
+            return;
+        }
+        if (machine.members().isAlone()) {
+            committed = log.end();
+        } else {
+            if (isConfirming) {
+                log.confirm(acks.receivedByMajority());
+            }
+            acknowledge();
+        }
+        if (files.quorum().isQuorate()) {
+            applyUpTo(committed);
+        }
+    }
+
+    private void acknowledge() {
+        Ack ack = log.ack();
+        boolean isNews = ack.received() > sent.received()
+                || (ack.confirmed() > sent.confirmed() && ack.confirmed() > log.applied());
+        if (isNews && !isAckUnderWay) {
+            send(ack);
+        }
+    }
+
+    private void send(Ack ack) {
+        sent = ack;
+        isAckUnderWay = true;
+        machine.sendExtension(Extension.ACK, ack.encode());
+    }
+
+    /** Some members may have missed the last acknowledgement, or a change, when the ring changed. */
+    void repeatAck() {
+        if (isOpen && !machine.members().isAlone()) {
+            send(log.ack());
+        }
+    }
+
+    /** Applies pending changes to the tree and answers their callers. */
+    void applyUpTo(long position) throws StoreException {
+        boolean wasFull = log.isFull();
+        while (log.applied() < position && !machine.mode().isOut()) {
+            Proposal proposal = log.first();
+            Long count = callers.remove(log.hashAt(log.applied() + 1));
+            Delivery delivery = files.apply(
+                    proposal.sender(),
+                    proposal.operation(files.tree()),
+                    proposal.message().time(),
+                    machine.view());
+            try {
+                if (delivery.next() == Delivery.Next.CONTINUE) {
+                    log.markApplied();
+                }
+            } finally {
+                if (count != null) {
+                    machine.answer(count, files.quorum().isQuorate() ? delivery.result() : Result.refused(Errno.EBUSY));
+                }
+            }
+            machine.end(delivery.next());
+        }
+        if (wasFull) {
+            machine.sendWaiting();
+        }
+    }
+
+    /** Confirming costs a message from each member, so it begins only when a tick finds a change waiting. */
+    void tick() throws StoreException {
+        if (committed < log.end()) {
+            isConfirming = true;
+            advance();
+        }
+    }
+
+    boolean isHoldingBack() {
+        return log.applied() < committed;
+    }
+
+    List<ProcessId> awaited() {
+        return committed < log.end() ? acks.lacking(committed + 1) : List.of();
+    }
+
+    /** Answers all callers whose changes are pending. The changes stay in the log. */
+    void answerAll(Errno reason) {
+        List<Long> counts = List.copyOf(callers.values());
+        callers.clear();
+        counts.forEach(count -> machine.answer(count, Result.refused(reason)));
+    }
+}

@@ -1,0 +1,92 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.List;
+import org.quorate.clusterfs.message.Extension;
+import org.quorate.clusterfs.message.ProcessId;
+
+/**
+ * Decides when a delivered message is applied. {@link StateMachine} calls it at each step of an exchange. The defaults are pmxcfs's behavior,
+ * which needs none of these steps. A method that fails makes the state machine leave the group.
+ */
+interface DeliveryPolicy {
+
+    /** Returns the policy of pmxcfs: every message is applied when it is delivered. */
+    static DeliveryPolicy agreed(StateMachine machine, Application application) {
+        return new DeliveryPolicy() {
+            @Override
+            public void exchangeBegins() {
+                machine.sendState(application.state());
+            }
+
+            @Override
+            public void deliver(HeldMessages.Held message) {
+                machine.applyNow(message);
+            }
+        };
+    }
+
+    /** Returns whether a member that is left alone, too, waits for an exchange before it applies anything. */
+    default boolean exchangesAlone() {
+        return false;
+    }
+
+    default void membersChanged() {}
+
+    /** Returns whether all members are known to begin a new exchange whenever one of them asks for it. */
+    default boolean mayRestartExchange() {
+        return false;
+    }
+
+    /** The states have been asked for. The policy sends this member's state, now or later. */
+    void exchangeBegins();
+
+    default void extensionReceived(ProcessId sender, Extension message) {}
+
+    default void stateReceived(ProcessId sender, byte[] state) {}
+
+    /** The leader's updates are complete and are about to be stored. */
+    default void prepareTakeover() {}
+
+    /** This member has the leader's state. */
+    default void adoptLeader() {}
+
+    /** All members have the leader's state. */
+    default void allSynced() {}
+
+    /** A message has its place in the group's order, and this member is synced. */
+    void deliver(HeldMessages.Held message);
+
+    /** Returns whether new messages may be sent, provided that all members are synced. */
+    default boolean maySend() {
+        return true;
+    }
+
+    /** Returns whether the policy's own storage works; asked before the group is joined. */
+    default boolean mayJoin() {
+        return true;
+    }
+
+    /** Returns whether messages are applied only after other members have acknowledged them, or may be once the exchange has ended. */
+    default boolean mayBeSafe() {
+        return false;
+    }
+
+    /** Returns whether other members may have applied messages that this one holds back, so that their states cannot be compared. */
+    default boolean isHoldingBack() {
+        return false;
+    }
+
+    /** Returns the members whose hello is missing, or whose acknowledgement of the oldest message; ascending. */
+    default List<ProcessId> awaited() {
+        return List.of();
+    }
+
+    /** Answers the callers whose messages were delivered and not applied: nobody knows what becomes of them. */
+    default void giveUp() {}
+
+    /** The ring or its quorum may have changed. */
+    default void quorumChanged() {}
+
+    /** About once a second. */
+    default void tick() {}
+}

@@ -1,0 +1,339 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.Ack;
+import org.quorate.clusterfs.commit.Authority;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.Fork;
+import org.quorate.clusterfs.commit.Hello;
+import org.quorate.clusterfs.commit.LogState;
+import org.quorate.clusterfs.commit.Proposal;
+import org.quorate.clusterfs.message.Decoded;
+import org.quorate.clusterfs.message.Extension;
+import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.StoreException;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreeArchive;
+
+/**
+ * The delivery policy of the tree's group (spec 60 §4.9). Each exchange begins with a round of hellos. If every member sends one, changes go
+ * through the commit log until the next exchange. Otherwise the group is mixed, and changes are applied on delivery, as the other members
+ * apply them.
+ */
+final class SafeDelivery implements DeliveryPolicy {
+
+    private enum Phase {
+        /** This member is in an exchange, or out of the group. */
+        EXCHANGE,
+        /** A member does not acknowledge changes. */
+        MIXED,
+        /** All members acknowledge changes, but the group had no right to write when it formed. */
+        READ_ONLY,
+        /** The group is in a term. */
+        TERM
+    }
+
+    @FunctionalInterface
+    private interface Storing {
+        void run() throws StoreException;
+    }
+
+    private final StateMachine machine;
+    private final TreeReplication files;
+    private final Tree tree;
+    private final Quorum quorum;
+    private final CommitLog log;
+    private final TreeArchive archive;
+    private final Committer committer;
+    private HelloRound round = new HelloRound(List.of(), 0);
+    private Phase phase = Phase.EXCHANGE;
+
+    /** Whether a round of hellos has shown that all present members acknowledge changes. */
+    private boolean isUnmixed;
+
+    /** The authority that the others know this member to have. */
+    private Authority announced = Authority.NONE;
+
+    SafeDelivery(StateMachine machine, TreeReplication files, CommitLog log, TreeArchive archive) {
+        this.machine = machine;
+        this.files = files;
+        this.tree = files.tree();
+        this.quorum = files.quorum();
+        this.log = log;
+        this.archive = archive;
+        this.committer = new Committer(machine, files, log);
+    }
+
+    /** A member that cannot store must not be counted on, so it leaves the group until it can. */
+    private void store(Storing work) {
+        try {
+            work.run();
+        } catch (StoreException e) {
+            tree.failToStore(e);
+            committer.answerAll(Errno.EIO);
+            machine.leave();
+        }
+    }
+
+    @Override
+    public boolean mayJoin() {
+        try {
+            log.ensureStored();
+            return true;
+        } catch (StoreException e) {
+            if (!tree.hasFailed()) {
+                tree.failToStore(e);
+            }
+            return false;
+        }
+    }
+
+    // ---- the exchange
+
+    /**
+     * The group's members change before the engine says whether the new ring is quorate. A message of this member comes back only after
+     * that, so the exchange keeps an isolated node from taking itself for a quorate group of one.
+     */
+    @Override
+    public boolean exchangesAlone() {
+        return true;
+    }
+
+    @Override
+    public void membersChanged() {
+        phase = Phase.EXCHANGE;
+        isUnmixed = false;
+        round = new HelloRound(List.of(), 0);
+    }
+
+    @Override
+    public boolean mayRestartExchange() {
+        return isUnmixed;
+    }
+
+    private Authority authority() {
+        return quorum.authority(machine.members().all());
+    }
+
+    @Override
+    public void exchangeBegins() {
+        phase = Phase.EXCHANGE;
+        round = new HelloRound(machine.members().all(), machine.epoch().hashCode());
+        announced = authority();
+        machine.sendExtension(Extension.HELLO, new Hello(announced, log.promised(), log.state()).encode());
+    }
+
+    @Override
+    public void extensionReceived(ProcessId sender, Extension message) {
+        switch (message.type()) {
+            case Extension.HELLO -> {
+                Hello hello = decoded(sender, Hello.decode(message.body()));
+                if (hello != null && round.helloCompletes(sender, hello)) {
+                    store(this::hellosComplete);
+                }
+            }
+            case Extension.ACK -> {
+                Ack ack = decoded(sender, Ack.decode(message.body()));
+                if (ack != null && phase == Phase.TERM) {
+                    store(() -> committer.acknowledged(sender, ack));
+                } else if (ack != null && phase == Phase.MIXED) {
+                    machine.log(Level.CRIT, "the hello of a member was lost in a ring change - trigger resync");
+                    machine.leave();
+                }
+            }
+            default -> {
+                // A later release has sent it, and knows that this one ignores it.
+            }
+        }
+    }
+
+    private <T> @Nullable T decoded(ProcessId sender, Decoded<T> decoded) {
+        return switch (decoded) {
+            case Decoded.Value<T>(T value) -> value;
+            case Decoded.Malformed<T>(String reason) -> {
+                machine.log(Level.CRIT, "message from " + sender + ": " + reason);
+                machine.leave();
+                yield null;
+            }
+        };
+    }
+
+    @Override
+    public void stateReceived(ProcessId sender, byte[] state) {
+        if (round.stateCompletes(sender, state)) {
+            store(this::hellosComplete);
+        }
+    }
+
+    private void hellosComplete() throws StoreException {
+        isUnmixed = !round.isMixed();
+        boolean yields = round.yields(machine.self());
+        if (round.isMixed()) {
+            // The other members know nothing but trees, so the pending changes must be in the tree that is offered to
+            // them.
+            LogState carried = round.carriedIntoMixedGroup(machine.self());
+            if (carried != null) {
+                log.adopt(carried);
+                committer.applyUpTo(log.end());
+            }
+        } else if (round.authority() != Authority.NONE) {
+            log.promise(round.term().number());
+        }
+        if (machine.mode().isOut()) {
+            return;
+        }
+        if (machine.members().isAlone()) {
+            machine.syncAlone();
+        } else {
+            machine.sendState(yields ? tree.index().demoted().encode() : files.state());
+        }
+    }
+
+    private ProcessId leader() {
+        return machine.members().isAlone() ? machine.self() : files.leader().orElseThrow();
+    }
+
+    @Override
+    public void prepareTakeover() {
+        store(() -> {
+            keepIfDiverged();
+            if (!round.isMixed()) {
+                log.prepareTakeover(round.logAfter(leader()));
+            }
+        });
+    }
+
+    /** Saves this node's tree if it has changes that the leader's lacks. */
+    private void keepIfDiverged() throws StoreException {
+        Fork fork = log.fork();
+        Fork lost = fork == null
+                        || fork.equals(round.forkOf(leader()))
+                        || tree.root().version() == fork.base()
+                ? null
+                : fork;
+        OptionalLong common = lost != null ? OptionalLong.of(lost.base()) : files.divergence();
+        if (common.isPresent()) {
+            String file = archive.keep(tree, common.getAsLong());
+            machine.log(
+                    Level.WARNING,
+                    ("this node has changes that the cluster's tree lacks%s, and the cluster's tree replaces them; they are kept in %s"
+                                    + " ('quorate fs conflicts' lists and restores them)")
+                            .formatted(
+                                    lost != null ? ", made in local mode or with lowered expected votes" : "", file));
+        }
+    }
+
+    @Override
+    public void adoptLeader() {
+        store(() -> {
+            if (round.isMixed()) {
+                boolean keepsTree = machine.members().isSynced(machine.self());
+                adoptMixed(keepsTree ? log.fork() : round.forkOf(leader()));
+                phase = Phase.MIXED;
+            } else {
+                log.adopt(round.logAfter(leader()));
+                phase = round.authority() == Authority.NONE ? Phase.READ_ONLY : Phase.TERM;
+            }
+            committer.begin();
+        });
+    }
+
+    private void adoptMixed(@Nullable Fork fork) throws StoreException {
+        log.adopt(LogState.unknown(log.state().tree(), authority() == Authority.MAJORITY ? null : fork));
+    }
+
+    @Override
+    public void allSynced() {
+        if (phase == Phase.TERM) {
+            store(committer::open);
+        }
+        restartIfAuthorityChanged();
+    }
+
+    // ---- between exchanges
+
+    @Override
+    public void deliver(HeldMessages.Held message) {
+        if (phase == Phase.MIXED) {
+            store(() -> applyMixed(message));
+            return;
+        }
+        Delivery refusal = files.refuse(message.message(), machine.members().all());
+        if (refusal != null) {
+            machine.answer(message, refusal.result());
+            machine.end(refusal.next());
+        } else if (phase == Phase.TERM) {
+            store(() -> committer.append(new Proposal(message.sender(), message.message())));
+        } else {
+            // Quorum has come since the hellos. Every member drops the change, and the exchange that was asked for
+            // begins a term.
+            machine.answer(message, Result.refused(Errno.EBUSY));
+        }
+    }
+
+    private void applyMixed(HeldMessages.Held message) throws StoreException {
+        if (log.fork() == null && authority() == Authority.FORCED) {
+            adoptMixed(log.state().forked(round.forkId()));
+        }
+        machine.applyNow(message);
+        if (log.fork() != null) {
+            adoptMixed(log.fork());
+        }
+    }
+
+    @Override
+    public boolean maySend() {
+        return phase == Phase.MIXED || (phase == Phase.TERM && !log.isFull());
+    }
+
+    @Override
+    public boolean mayBeSafe() {
+        return phase != Phase.MIXED;
+    }
+
+    @Override
+    public boolean isHoldingBack() {
+        return phase == Phase.TERM && committer.isHoldingBack();
+    }
+
+    @Override
+    public List<ProcessId> awaited() {
+        return phase == Phase.TERM ? committer.awaited() : round.silent();
+    }
+
+    @Override
+    public void giveUp() {
+        committer.answerAll(Errno.EBUSY);
+    }
+
+    @Override
+    public void quorumChanged() {
+        if (phase == Phase.TERM && !machine.mode().isOut()) {
+            committer.repeatAck();
+        }
+        restartIfAuthorityChanged();
+    }
+
+    /** A term has the authority with which it began, so a group that gains quorum, or another kind of it, needs a new one. */
+    private void restartIfAuthorityChanged() {
+        Authority now = authority();
+        if (now == Authority.NONE) {
+            announced = now;
+        } else if (now != announced && (phase == Phase.TERM || phase == Phase.READ_ONLY)) {
+            announced = now;
+            machine.restartExchange();
+        }
+    }
+
+    @Override
+    public void tick() {
+        if (phase == Phase.TERM && !machine.mode().isOut()) {
+            store(committer::tick);
+        }
+    }
+}

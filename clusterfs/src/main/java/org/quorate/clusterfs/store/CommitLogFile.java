@@ -1,0 +1,100 @@
+package org.quorate.clusterfs.store;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.LogStorage;
+import org.quorate.clusterfs.tree.StoreException;
+import org.quorate.posix.file.DurableFile;
+
+/**
+ * The file of the commit log, {@code changes/commit.log}. It is in the journal's directory, so that whatever moves a database aside with its
+ * journal takes the log along. One thread owns it.
+ */
+public final class CommitLogFile implements LogStorage, AutoCloseable {
+    private final Path directory;
+    private final Path file;
+    private final Disk disk = new Disk();
+    private @Nullable FileChannel channel;
+    private long length;
+
+    /** Names the log that belongs to a database. Nothing is opened yet. */
+    public CommitLogFile(Path database) {
+        this.directory = JournaledDatabase.journalOf(database);
+        this.file = directory.resolve("commit.log");
+    }
+
+    /** Removes the log of a database that is no longer there. */
+    public void delete() throws StoreException {
+        try {
+            disk.delete(file);
+        } catch (IOException e) {
+            throw failure("remove", e);
+        }
+    }
+
+    @Override
+    public byte[] read() throws StoreException {
+        try {
+            return Files.readAllBytes(file);
+        } catch (NoSuchFileException none) {
+            return new byte[0];
+        } catch (IOException e) {
+            throw failure("read", e);
+        }
+    }
+
+    @Override
+    public void replace(byte[] content) throws StoreException {
+        close();
+        try {
+            disk.makeDirectory(directory);
+            DurableFile.discardUnfinished(file);
+            DurableFile.replace(file, content, "rw-------");
+            channel = disk.open(file);
+            length = content.length;
+        } catch (IOException e) {
+            throw failure("write", e);
+        }
+    }
+
+    @Override
+    public void append(byte[] record, boolean isDurable) throws StoreException {
+        FileChannel open = channel;
+        if (open == null) {
+            throw new IllegalStateException(file + " has not been written yet");
+        }
+        try {
+            disk.write(open, record, length);
+            length += record.length;
+            if (isDurable) {
+                disk.force(open);
+            }
+        } catch (IOException e) {
+            throw failure("write", e);
+        }
+    }
+
+    @Override
+    public void close() throws StoreException {
+        FileChannel open = channel;
+        channel = null;
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (IOException e) {
+            throw failure("close", e);
+        }
+    }
+
+    private StoreException failure(String action, IOException cause) {
+        return new StoreException(
+                "cannot %s %s: %s (check that its disk has free space and is writable, and see the kernel's log)"
+                        .formatted(action, file, cause.getMessage()),
+                cause);
+    }
+}

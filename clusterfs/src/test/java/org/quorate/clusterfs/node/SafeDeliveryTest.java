@@ -1,0 +1,395 @@
+package org.quorate.clusterfs.node;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.base.RingId;
+import org.quorate.clusterfs.node.OrderedGroup.Member;
+import org.quorate.clusterfs.node.OrderedGroup.Node;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Operation;
+import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.TreePath;
+
+/** The guarantees of docs/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
+class SafeDeliveryTest {
+    private final List<Result> results = new ArrayList<>();
+    private OrderedGroup group;
+    private Member a;
+    private Member b;
+    private Member c;
+
+    @BeforeEach
+    void threeNodes() throws Exception {
+        group = new OrderedGroup(3);
+        a = group.member(1);
+        b = group.member(2);
+        c = group.member(3);
+        write(a, "old", "older");
+        results.clear();
+    }
+
+    private void create(Member member, String name) {
+        member.writing.change(new Operation.Create(TreePath.of(name)), results::add);
+    }
+
+    private void write(Member member, String... names) {
+        List.of(names).forEach(name -> create(member, name));
+        group.deliverAll();
+    }
+
+    private void writeLocally(Member member, String... names) throws Exception {
+        member.enterLocalMode();
+        for (String name : names) {
+            Result result = member.tree.applyLocally(new Operation.Create(TreePath.of(name)), new Stamp(0, 7, 0));
+            assertThat(result).isEqualTo(Result.OK);
+        }
+        member.restart();
+    }
+
+    private void form(boolean quorate, Node... ring) {
+        group.form(quorate, ring);
+        group.deliverAll();
+    }
+
+    private void tick(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            group.tick();
+            group.deliverAll();
+        }
+    }
+
+    /** Returns the files that the test has made, after checking that these nodes have the same tree. */
+    private static List<String> files(Node... nodes) {
+        assertThat(nodes).allSatisfy(node -> assertThat(node.tree.checksum()).isEqualTo(nodes[0].tree.checksum()));
+        return nodes[0].tree.list(nodes[0].tree.root()).stream()
+                .map(entry -> entry.name().toString())
+                .filter(name -> !name.startsWith("old"))
+                .toList();
+    }
+
+    // ---- quorum
+
+    @ParameterizedTest(name = "mixed: {0}")
+    @ValueSource(booleans = {false, true})
+    void nothingOfANewRingIsAppliedBeforeItsVerdict(boolean isMixed) throws Exception {
+        Node[] minority = isMixed ? new Node[] {c, group.joinOriginal(4)} : new Node[] {c};
+        group.deliverAll();
+        create(c, "lock");
+
+        RingId ring = group.formUndecided(minority);
+        group.deliverAll();
+        assertThat(results).isEmpty();
+        group.decide(ring, false, 3, minority);
+        group.deliverAll();
+
+        assertThat(results).hasSize(1).noneMatch(Result::isOk);
+        assertThat(files(c)).isEmpty();
+    }
+
+    @Test
+    void theVerdictOfALaterRingDoesNotCountForAnEarlierOne() {
+        create(c, "lock");
+        RingId alone = group.formUndecided(c);
+        group.deliverAll();
+
+        group.decide(new RingId(1, alone.seq() + 1), true, 3, c);
+        group.deliverAll();
+
+        assertThat(results).noneMatch(Result::isOk);
+        assertThat(files(c)).isEmpty();
+    }
+
+    @Test
+    void aGroupThatGainsQuorumInTheSameRingWrites() {
+        RingId ring = group.formUndecided(c);
+        group.decide(ring, false, 3, c);
+        group.deliverAll();
+
+        group.decide(ring, true, 1, c);
+        write(c, "new");
+
+        assertThat(results).containsExactly(Result.OK);
+    }
+
+    // ---- commits
+
+    @Test
+    void aChangeThatOnlyItsSenderHasIsNeverShownAndCannotEraseTheMajoritysLock() {
+        for (int i = 0; i < 14; i++) {
+            create(c, "ahead" + i);
+        }
+        IntStream.range(0, 15).forEach(i -> group.deliverNextTo(c));
+        group.dropUndelivered();
+        assertThat(files(c)).isEmpty();
+        assertThat(results).isEmpty();
+        form(false, c);
+        assertThat(results).hasSize(14).containsOnly(Result.refused(Errno.EBUSY));
+
+        form(true, a, b);
+        write(a, "lock");
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("lock");
+        assertThat(c.kept).isEmpty();
+    }
+
+    @Test
+    void anAcknowledgedChangeSurvivesThoughTheOthersAreKilledBeforeTheyApplyIt() throws Exception {
+        create(a, "acknowledged");
+        group.deliverNext();
+        IntStream.range(0, 3).forEach(i -> group.deliverNextTo(a));
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(files(b, c)).isEmpty();
+
+        b.restart();
+        c.restart();
+        form(true, b, c);
+        write(b, "later", "later2");
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("acknowledged", "later", "later2");
+    }
+
+    @Test
+    void aCallerOnTheMajoritySideGetsItsResultAcrossAPartition() {
+        create(a, "new");
+        group.deliverNextTo(a, b);
+        form(true, a, b);
+
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(files(a, b)).containsExactly("new");
+    }
+
+    @Test
+    void aStoppedMemberDelaysAMajorityByOneTickAndCatchesUp() {
+        c.stop();
+        write(a, "first");
+        assertThat(results).isEmpty();
+
+        tick(1);
+        write(b, "second");
+        assertThat(results).containsExactly(Result.OK, Result.OK);
+
+        c.resume();
+        group.deliverAll();
+        assertThat(files(a, b, c)).containsExactly("first", "second");
+    }
+
+    @Test
+    void withoutAMajorityOfRunningMembersTheCallerHearsWhoIsMissing() {
+        b.stop();
+        c.stop();
+        write(a, "new");
+        tick(31);
+
+        assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
+        assertThat(files(a)).isEmpty();
+        assertThat(a.lines).anyMatch(line -> line.contains("no acknowledgement has come from 2/1002, 3/1003"));
+    }
+
+    /** When the ring broke, node 3 delivered its own change in the place of the one that it had missed. */
+    @Test
+    void aLongerLogWithAGapDoesNotReplaceWhatAMajorityConfirmed() throws Exception {
+        create(a, "committed");
+        for (int i = 0; i < 3; i++) {
+            group.deliverNextTo(a, b);
+        }
+        group.tick();
+        group.deliverNextTo(a, b);
+        group.deliverNextTo(a);
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(files(b)).isEmpty();
+        create(c, "gap1");
+        create(c, "gap2");
+        group.deliverNextTo(c);
+        group.deliverNextTo(c);
+        group.dropUndelivered();
+
+        form(true, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("committed");
+    }
+
+    @Test
+    void membersThatDeliveredDifferentChangesExchangeTheirStatesAgain() {
+        create(a, "torn");
+        group.deliverNextTo(a, b);
+        write(b, "whole");
+
+        assertThat(files(a, b, c)).containsExactly("torn", "whole");
+        assertThat(results).containsExactly(Result.OK, Result.OK);
+    }
+
+    @Test
+    void concurrentWritersShareAcknowledgements() {
+        IntStream.range(0, 100).forEach(i -> create(group.member(1 + i % 3), "f" + i));
+
+        assertThat(group.deliverAll()).isEqualTo(100 + 2 * 3);
+        assertThat(results).hasSize(100).containsOnly(Result.OK);
+    }
+
+    // ---- appends
+
+    @Test
+    void aStoppedAppenderOverwritesNothing() {
+        TreePath log = TreePath.of("old");
+        c.writing.append(log, "three\n".getBytes(US_ASCII), results::add);
+        c.stop();
+        for (int i = 0; i < 8; i++) {
+            a.writing.append(log, "one\n".getBytes(US_ASCII), results::add);
+            tick(1);
+        }
+        c.resume();
+        group.deliverAll();
+
+        assertThat(results).hasSize(9).allMatch(Result::isOk);
+        assertThat(files(a, b, c)).isEmpty();
+        assertThat(Objects.requireNonNull(a.tree.find(log)).content())
+                .asString()
+                .isEqualTo("three\n" + "one\n".repeat(8));
+    }
+
+    @Test
+    void aCallersWriteAtTheOffsetOfAtomicAppendsIsTooLarge() {
+        a.writing.change(Operation.Write.atomicAppend(TreePath.of("old"), new byte[1]), results::add);
+        group.deliverAll();
+
+        assertThat(results).containsExactly(Result.refused(Errno.EFBIG));
+    }
+
+    // ---- mixed groups
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void aChangeIsAppliedOnceWhenPmxcfsJoinsMeanwhile(int delivered) throws Exception {
+        create(b, "new");
+        IntStream.range(0, delivered).forEach(i -> group.deliverNext());
+
+        OrderedGroup.Original original = group.joinOriginal(4);
+        group.deliverAll();
+        write(a, "mixed");
+
+        assertThat(results).containsExactly(Result.OK, Result.OK);
+        assertThat(files(a, b, c, original)).containsExactly("mixed", "new");
+        assertThat(original.lines).noneMatch(line -> line.contains("unknown") || line.contains("leaving"));
+    }
+
+    // ---- local mode and lowered votes
+
+    @ParameterizedTest(name = "mixed: {0}")
+    @ValueSource(booleans = {false, true})
+    void changesInLocalModeDoNotReplaceWhatAQuorumWrote(boolean isMixed) throws Exception {
+        Node[] quorate = isMixed ? new Node[] {a, b, group.joinOriginal(4)} : new Node[] {a, b};
+        group.deliverAll();
+        long common = c.tree.root().version();
+        form(true, quorate);
+        writeLocally(c, "l1", "l2", "l3", "l4", "l5");
+        write(a, "guest");
+
+        group.formOfAll();
+        group.deliverAll();
+
+        assertThat(files(a, b, c)).isEqualTo(files(quorate)).containsExactly("guest");
+        assertThat(c.kept).containsExactly(common);
+        assertThat(c.lines).anyMatch(line -> line.contains("quorate fs conflicts"));
+    }
+
+    @Test
+    void aRepairInLocalModeHoldsIfNobodyElseWrote() throws Exception {
+        form(true, a, b);
+        writeLocally(c, "repair");
+
+        form(true, a, b, c);
+        assertThat(files(a, b, c)).containsExactly("repair");
+
+        form(true, b, c);
+        write(b, "later");
+        form(true, a, b, c);
+        assertThat(files(a, b, c)).containsExactly("later", "repair");
+        assertThat(List.of(a, b, c)).allMatch(member -> member.kept.isEmpty());
+    }
+
+    @Test
+    void aNodeThatStartsFirstAfterLocalModeStillLoses() throws Exception {
+        form(true, a, b);
+        writeLocally(c, "l1", "l2");
+        write(a, "guest");
+        form(true, c);
+        write(c, "at-boot");
+        c.restart();
+
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("guest");
+        assertThat(c.kept).hasSize(1);
+    }
+
+    @Test
+    void loweredVotesDoNotReplaceWhatAQuorumWrote() throws Exception {
+        group.formForced(c);
+        form(true, a, b);
+        write(c, "f1", "f2", "f3");
+        write(a, "guest");
+        c.restart();
+
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("guest");
+        assertThat(c.kept).hasSize(1);
+    }
+
+    @Test
+    void withLoweredVotesOnBothSidesTheLoserIsKept() {
+        group.formForced(a);
+        group.formForced(c);
+        write(a, "a1");
+        write(c, "c1", "c2");
+
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("c1", "c2");
+        assertThat(a.kept).hasSize(1);
+        assertThat(b.kept).isEmpty();
+    }
+
+    /** The node that failed is one version ahead of the survivor's last commit, and the survivor has that change pending. */
+    @Test
+    void theSurvivorWithLoweredVotesWinsIfItHasAllThatWasAcknowledged() {
+        create(a, "last");
+        group.deliverNext();
+        IntStream.range(0, 3).forEach(i -> group.deliverNextTo(a));
+        form(false, c);
+        group.formForced(c);
+        write(c, "forced");
+
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("forced", "last");
+        assertThat(List.of(a, b, c)).allMatch(member -> member.kept.isEmpty());
+    }
+
+    /** Both halves are quorate, as with two_node. */
+    @Test
+    void aTreeThatLosesAfterASplitBrainIsKept() {
+        long common = a.tree.root().version();
+        form(true, a);
+        form(true, b, c);
+        write(a, "a1");
+        write(b, "b1", "b2");
+
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("b1", "b2");
+        assertThat(a.kept).containsExactly(common);
+    }
+}

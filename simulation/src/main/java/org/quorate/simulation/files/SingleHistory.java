@@ -1,0 +1,115 @@
+package org.quorate.simulation.files;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.files.TreeLineage.Point;
+
+/**
+ * No two sides act at once, and nothing that was shown is rolled back (docs/guarantees.md). This is checked whenever a tree changes:
+ *
+ * <ul>
+ *   <li>A change is applied for the first time only when all members of the group, or nodes with a majority of the votes, have stored it.
+ *   <li>No two changes continue the same state of the tree.
+ *   <li>A tree is replaced only by one that continues it.
+ * </ul>
+ *
+ * <p>The one exception is the documented one: a group writes in which no node has stored the other change. The first rule makes that
+ * impossible between groups that have a majority of the votes.
+ */
+final class SingleHistory {
+
+    /**
+     * The first application of a change.
+     *
+     * @param keepers the nodes that had stored the change by then
+     */
+    private record Commit(Set<Integer> group, Set<Integer> keepers) {}
+
+    private final FileSystems all;
+    private final Map<Point, Commit> commits = new HashMap<>();
+
+    SingleHistory(FileSystems all) {
+        this.all = all;
+    }
+
+    /** A process is storing a change that gives its tree this state. Returns null if nothing is wrong. */
+    @Nullable
+    InvariantViolation applied(FileSystemProcess process, Point point) {
+        if (commits.containsKey(point)) {
+            return null;
+        }
+        Set<Integer> group = new TreeSet<>();
+        process.members().stream().map(ProcessId::nodeId).forEach(group::add);
+        Set<Integer> keepers = keepers(process.commitLog());
+        commits.put(point, new Commit(group, keepers));
+        if (!keepers.containsAll(group) && !all.isMajorityOf(keepers)) {
+            return violation("node %d shows version %d, which only nodes %s of the group %s have stored"
+                    .formatted(process.nodeId(), point.version(), keepers, group));
+        }
+        for (Point rival : point.siblings()) {
+            Commit other = commits.get(rival);
+            if (other != null && !mayDiverge(point, rival)) {
+                return violation("nodes %s and nodes %s have each made a version %d of their own"
+                        .formatted(group, other.group(), point.version()));
+            }
+        }
+        return null;
+    }
+
+    /** Returns the nodes that have had the change in their commit logs which the given log is about to apply. */
+    private Set<Integer> keepers(CommitLog applying) {
+        Set<Integer> keepers = new TreeSet<>();
+        if (applying.end() > applying.applied()) {
+            long hash = applying.hashAt(applying.applied() + 1);
+            all.machines().stream()
+                    .filter(machine -> machine.hasLogged(hash))
+                    .forEach(machine -> keepers.add(machine.node().nodeId()));
+        }
+        return keepers;
+    }
+
+    /** A leader's tree replaces a node's own. Returns null if nothing is wrong. */
+    @Nullable
+    InvariantViolation replaced(int nodeId, Point own, Point taken) {
+        return taken.comesFrom(own) || mayReplace(taken, own)
+                ? null
+                : violation("node %d had shown version %d, and version %d, which lacks it, has replaced it"
+                        .formatted(nodeId, own.version(), taken.version()));
+    }
+
+    /** Returns whether the documented exception lets one state of the tree take the place of another that it does not continue. */
+    boolean mayReplace(Point winner, Point loser) {
+        Point common = winner.commonWith(loser);
+        Point lost = loser.firstChangeAfter(common);
+        Point won = winner.firstChangeAfter(common);
+        // Each machine begins with an empty tree of its own.
+        return lost == null || (won != null && mayDiverge(won, lost));
+    }
+
+    /** Returns whether two states are on different sides of a divergence that the documented exception allows. */
+    boolean haveDiverged(Point one, Point other) {
+        return !one.comesFrom(other) && !other.comesFrom(one) && mayReplace(one, other);
+    }
+
+    private boolean mayDiverge(Point one, Point other) {
+        Commit a = commits.get(one);
+        Commit b = commits.get(other);
+        // A slow process may apply the change of the earlier group last, so either may be the group that went on
+        // without the other.
+        return a != null && b != null && (isWithout(a, b) || isWithout(b, a));
+    }
+
+    private static boolean isWithout(Commit writing, Commit other) {
+        return writing.group().stream().noneMatch(other.keepers()::contains);
+    }
+
+    private static InvariantViolation violation(String text) {
+        return new InvariantViolation("SingleHistory", text);
+    }
+}

@@ -1,0 +1,60 @@
+package org.quorate.simulation.files;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.files.TreeLineage.Point;
+
+/**
+ * All workers append lines to one file. Whenever an append is acknowledged, and at rest, the file consists of whole lines, none of them twice,
+ * and has every line that was acknowledged on the way to this state of the tree (docs/guarantees.md).
+ */
+final class WholeAppends {
+    static final TreePath FILE = TreePath.of("files/appended");
+
+    private record Appended(String line, Acknowledgement acknowledgement) {}
+
+    private final Set<String> sent = new HashSet<>();
+    private final List<Appended> acknowledged = new ArrayList<>();
+
+    /** Returns the bytes to append for a line that no other worker has. */
+    byte[] send(String line) {
+        sent.add(line);
+        return (line + '\n').getBytes(US_ASCII);
+    }
+
+    /** Notes an acknowledgement and checks the tree of the process that gave it. Returns null if nothing is wrong. */
+    @Nullable
+    InvariantViolation acknowledged(String line, Acknowledgement acknowledgement, Tree tree) {
+        acknowledged.add(new Appended(line, acknowledgement));
+        return violation(tree, acknowledgement.point());
+    }
+
+    @Nullable
+    InvariantViolation violation(Tree tree, Point state) {
+        Entry file = tree.find(FILE);
+        Set<String> present = new HashSet<>();
+        for (String line : new String(file == null ? new byte[0] : file.content(), US_ASCII)
+                .lines()
+                .toList()) {
+            if (!sent.contains(line) || !present.add(line)) {
+                return new InvariantViolation("WholeAppends", "the line '" + line + "' is torn, or is there twice");
+            }
+        }
+        for (Appended each : acknowledged) {
+            if (!present.contains(each.line())
+                    && state.comesFrom(each.acknowledgement().point())) {
+                return new InvariantViolation("WholeAppends", each.acknowledgement() + " was overwritten");
+            }
+        }
+        return null;
+    }
+}
