@@ -1,10 +1,12 @@
 package org.quorate.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.fs.TreeView;
 import org.quorate.cli.playground.LocalFiles;
+import org.quorate.clusterfs.tree.Errno;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 import picocli.CommandLine.Mixin;
@@ -85,6 +87,24 @@ final class FileSystemTarget {
             throw new CommandFailure(ExitCode.USAGE, "each node of a local cluster has a data base: add --node N");
         }
         return node == null ? machine.filesDatabase() : files().database();
+    }
+
+    /** Returns the database of the tree that {@link #view} reads: the one that was named, or that of the running process. */
+    Path databaseInUse() throws IOException, RefusedException, CommandFailure {
+        if (database != null) {
+            if (!Files.isReadable(database)) {
+                throw new IOException(database + " is not there or may not be read");
+            }
+            return database;
+        }
+        try (FileSystemClient client = running()) {
+            return client.database();
+        } catch (RefusedException refused) {
+            if (refused.errno() != Errno.ENOSYS.number()) {
+                throw refused;
+            }
+            throw new IOException("the running pmxcfs is of an earlier release, which keeps no trees", refused);
+        }
     }
 
     /** The process of {@link #database}, if it runs and answers. */

@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
             FsCommand.Import.class,
             FsCommand.Backup.class,
             FsCommand.Restore.class,
+            FsConflictsCommand.class,
             FsCommand.Watch.class,
             FsCommand.Verify.class,
             HelpCommand.class

@@ -111,7 +111,9 @@ final class PublishedJsonTest {
 
     private void askAFileSystem(Path directory) throws Exception {
         String socket = ServedTree.socket(directory).toString();
+        LostMerge.in(directory, _ -> {}, loser -> loser.write("b", "lost"), winner -> winner.mkdir("c"), 0);
         try (ServedTree _ = ServedTree.in(directory)) {
+            run("fs", "conflicts", "--json", "--socket", socket);
             assertThat(Main.execute("fs", "mkdir", "--socket", socket, "a")).isZero();
             run("fs", "ls", "--json", "--socket", socket);
             run("fs", "log", "--json", "--socket", socket, "a");

@@ -62,6 +62,11 @@ final class StoredTree implements TreeView {
         return read(backup, "take another backup. Nothing was changed.");
     }
 
+    /** The same of a tree that was kept at a merge. */
+    static StoredTree readKept(Path kept) throws IOException, RefusedException {
+        return read(kept, "another node of the losing side may have a copy. --discard deletes this one.");
+    }
+
     private static StoredTree read(Path database, @Nullable String wayOut) throws IOException, RefusedException {
         if (!Files.isReadable(database)) {
             throw new IOException(database + " is not there or may not be read");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.journal.ChangeRecord;
 import org.quorate.clusterfs.journal.PathHistory;
 import org.quorate.clusterfs.journal.PathHistory.Version;
 import org.quorate.clusterfs.journal.Segment;
@@ -52,6 +53,14 @@ public final class ChangeHistory {
         } catch (NoSuchFileException dropped) {
             // the oldest goes when a new one begins
         }
+    }
+
+    /** Returns all records that could be read, oldest first. There may be gaps between them. */
+    public List<ChangeRecord> records() {
+        return segments.stream()
+                .flatMap(segment -> segment.records().stream())
+                .map(Segment.Placed::change)
+                .toList();
     }
 
     /**

@@ -5,13 +5,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A path that is the configuration of a guest: {@code nodes/NODE/SUB/VMID.conf} (spec 60 §2.5). */
-record GuestPath(long vmid, String node, GuestType type) {
+public record GuestPath(long vmid, String node, GuestType type) {
     private static final Pattern PATH = Pattern.compile(
             "nodes/([a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)/(qemu-server|openvz|lxc)/([1-9][0-9]{0,9})\\.conf");
     private static final long LARGEST_VMID = 0xFFFF_FFFFL;
 
     /** What the path says, or null if it is that of another file. */
-    static @Nullable GuestPath of(TreePath path) {
+    public static @Nullable GuestPath of(TreePath path) {
         Matcher matcher = PATH.matcher(path.raw());
         if (!matcher.matches()) {
             return null;

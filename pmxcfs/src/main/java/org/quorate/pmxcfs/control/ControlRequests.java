@@ -59,6 +59,7 @@ final class ControlRequests {
             case "content" -> content(files.follow(path(first)), Long.parseUnsignedLong(second));
             case "members" -> text(view -> view.status().membersText(view.quorate()));
             case "state" -> text(ControlRequests::state);
+            case "database" -> Frame.answer(database.toAbsolutePath().toString().getBytes(UTF_8));
             default -> Frame.refusal(Errno.ENOSYS.number(), "this pmxcfs does not know '" + request.word() + "'");
         };
     }

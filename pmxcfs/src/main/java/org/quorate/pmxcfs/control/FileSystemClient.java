@@ -132,6 +132,15 @@ public final class FileSystemClient implements AutoCloseable {
         return SurrogateEscape.decode(ask(Frame.request("members")));
     }
 
+    /**
+     * Returns the absolute path of the process's config.db.
+     *
+     * @throws RefusedException with ENOSYS if the process is of a release that does not report it
+     */
+    public Path database() throws IOException, RefusedException {
+        return Path.of(new String(ask(Frame.request("database")), UTF_8));
+    }
+
     /** How the tree is; reads all of it. */
     public TreeReport state() throws IOException, RefusedException {
         return TreeReport.parse(new String(ask(Frame.request("state")), UTF_8));

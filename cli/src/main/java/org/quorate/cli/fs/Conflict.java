@@ -1,0 +1,55 @@
+package org.quorate.cli.fs;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.Entry;
+
+/**
+ * A path at which a kept tree and the current tree differ in existence, type or content.
+ *
+ * @param path from the root, without a leading slash
+ * @param kept the entry of the kept tree, or null if it has none
+ * @param current the entry of the current tree, or null if it has none
+ * @param keptEdit what the losing side did to the path after the common version
+ * @param currentEdit what the winning side did to it, before or after the merge
+ */
+record Conflict(String path, @Nullable Entry kept, @Nullable Entry current, Edit keptEdit, Edit currentEdit) {
+    /** What one side did to a path. */
+    enum Edit {
+        UNCHANGED,
+        CREATED,
+        CHANGED,
+        DELETED,
+        /** Neither the versions nor the write-ahead log prove what happened. */
+        UNKNOWN;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * Whether a restore without paths includes it. That never reverts a change of the winning side. It never writes corosync.conf
+     * either, because every node would reload a file that was edited for a node on its own.
+     */
+    boolean isRestoredByDefault() {
+        return currentEdit == Edit.UNCHANGED && !path.equals("corosync.conf");
+    }
+
+    boolean isKeptDirectory() {
+        return kept != null && kept.isDirectory();
+    }
+
+    boolean isCurrentDirectory() {
+        return current != null && current.isDirectory();
+    }
+
+    /** The path with a trailing slash if it is a directory in each tree that has it. */
+    String shownPath() {
+        return (kept == null || isKeptDirectory()) && (current == null || isCurrentDirectory()) ? path + "/" : path;
+    }
+
+    Conflict withCurrentEdit(Edit edit) {
+        return new Conflict(path, kept, current, keptEdit, edit);
+    }
+}

@@ -1,0 +1,97 @@
+package org.quorate.cli.fs;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.quorate.clusterfs.store.ChangeHistory;
+import org.quorate.clusterfs.store.ConflictFile;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.pmxcfs.control.FileSystemClient;
+import org.quorate.pmxcfs.control.RefusedException;
+import org.quorate.pmxcfs.control.TreeSnapshot;
+
+/** A kept tree, compared with the current tree at one moment. Both are in memory. */
+public final class ConflictReview {
+    private final ConflictFile file;
+    private final PathIndex kept;
+    private final PathIndex current;
+    private final List<Conflict> conflicts;
+
+    private ConflictReview(ConflictFile file, PathIndex kept, PathIndex current, List<Conflict> conflicts) {
+        this.file = file;
+        this.kept = kept;
+        this.current = current;
+        this.conflicts = conflicts;
+    }
+
+    /**
+     * Compares the trees.
+     *
+     * @param database the node's config.db, whose write-ahead log is read
+     * @throws RefusedException if the kept tree is damaged
+     */
+    public static ConflictReview of(ConflictFile file, TreeSnapshot now, Path database)
+            throws IOException, RefusedException {
+        PathIndex kept =
+                new PathIndex(StoredTree.readKept(file.path()).snapshot().entries());
+        PathIndex current = new PathIndex(now.entries());
+        MergeHistory history =
+                new MergeHistory(ChangeHistory.read(database).records(), kept.root(), file.commonVersion());
+        return new ConflictReview(
+                file, kept, current, new TreeComparison(kept, current, file.commonVersion(), history).conflicts());
+    }
+
+    ConflictFile file() {
+        return file;
+    }
+
+    List<Conflict> conflicts() {
+        return conflicts;
+    }
+
+    /**
+     * Restores changes of the kept tree by ordinary writes.
+     *
+     * @param paths without leading or trailing slash, and empty for the root. Each is restored whichever side changed it. A directory
+     *     also stands for what is below it, as far as that reverts no known change of the winning side. No path at all means the
+     *     changes that provably only the losing side made.
+     * @param progress gets a line for each change, as soon as it is made
+     * @return a line with the reason for each path that was skipped
+     * @throws RefusedException before any change if the trees do not differ at a path; later if the file system refuses a write
+     */
+    public List<String> restore(List<String> paths, FileSystemClient client, Consumer<String> progress)
+            throws IOException, RefusedException {
+        List<Conflict> chosen = new ArrayList<>();
+        if (paths.isEmpty()) {
+            conflicts.stream().filter(Conflict::isRestoredByDefault).forEach(chosen::add);
+        }
+        for (String path : paths) {
+            chosen.addAll(namedBy(path));
+        }
+        return new ConflictRestore(kept, current, client, progress).run(chosen);
+    }
+
+    private List<Conflict> namedBy(String path) throws RefusedException {
+        if (TreePath.of(path + "/").isBelowLockDirectory()) {
+            throw new RefusedException(
+                    Errno.EINVAL.number(), "'" + path + "': locks are never restored. Nothing was changed.");
+        }
+        List<Conflict> within = conflicts.stream()
+                .filter(each -> path.isEmpty() || (each.path() + "/").startsWith(path + "/"))
+                .toList();
+        if (within.isEmpty()) {
+            throw new RefusedException(
+                    Errno.ENOENT.number(),
+                    "'" + path + "': the trees do not differ there. Give paths as 'quorate fs conflicts' lists them."
+                            + " Nothing was changed.");
+        }
+        return within.stream()
+                .filter(each -> each.path().equals(path)
+                        || each.isRestoredByDefault()
+                        || (each.current() == null && each.currentEdit() == Conflict.Edit.UNKNOWN))
+                .toList();
+    }
+}
