@@ -38,8 +38,9 @@ final class FsConflictsCommand implements Callable<Integer> {
 
     @Option(
             names = "--restore",
-            description = "Write the kept tree's changes into the cluster. Without a PATH, restores what only the losing side"
-                    + " changed, except corosync.conf. Needs quorum.")
+            description =
+                    "Write the kept tree's changes into the cluster. Without a PATH, restores what only the losing side"
+                            + " changed, except corosync.conf. Needs quorum.")
     private boolean restore;
 
     @Option(names = "--discard", description = "Delete the kept tree. If several are kept, --tree is required.")
@@ -48,8 +49,9 @@ final class FsConflictsCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PATH",
-            description = "With --restore: a path to restore even if the cluster changed it. Below a directory, the cluster's"
-                    + " changes stay unless they are named too.")
+            description =
+                    "With --restore: a path to restore even if the cluster changed it. Below a directory, the cluster's"
+                            + " changes stay unless they are named too.")
     private List<String> paths = List.of();
 
     @Override
@@ -117,11 +119,11 @@ final class FsConflictsCommand implements Callable<Integer> {
             TreeSnapshot now = client.snapshot();
             if (!now.report().quorate()) {
                 throw new CommandFailure(
-                        ExitCode.NOT_QUORATE, "this node has no quorum, so nothing can be restored. Nothing was changed.");
+                        ExitCode.NOT_QUORATE,
+                        "this node has no quorum, so nothing can be restored. Nothing was changed.");
             }
-            List<String> named = paths.stream()
-                    .map(path -> path.replaceAll("^/+|/+$", ""))
-                    .toList();
+            List<String> named =
+                    paths.stream().map(path -> path.replaceAll("^/+|/+$", "")).toList();
             int[] changes = new int[1];
             List<String> skipped = ConflictReview.of(file, now, database).restore(named, client, line -> {
                 changes[0]++;

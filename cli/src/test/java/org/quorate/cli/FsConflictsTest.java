@@ -30,8 +30,6 @@ import org.quorate.pmxcfs.control.Listing;
 final class FsConflictsTest {
     private static final String ON_A = "nodes/a/qemu-server/100.conf";
     private static final String ON_B = "nodes/b/qemu-server/100.conf";
-    private static final Consumer<Editor> TWO_NODES =
-            tree -> tree.mkdir("nodes/a/qemu-server").mkdir("nodes/b/qemu-server");
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit
@@ -50,6 +48,10 @@ final class FsConflictsTest {
         }
     }
 
+    private static void twoNodes(Editor tree) {
+        tree.mkdir("nodes/a/qemu-server").mkdir("nodes/b/qemu-server");
+    }
+
     private Path merge(Consumer<Editor> common, Consumer<Editor> loser, Consumer<Editor> winner) throws Exception {
         Path kept = LostMerge.in(state, common, loser, winner, 0);
         served = ServedTree.in(state);
@@ -57,7 +59,8 @@ final class FsConflictsTest {
     }
 
     private Path mergeOneFileEach() throws Exception {
-        return merge(TWO_NODES, tree -> tree.write("mine", "loser"), tree -> tree.write("theirs", "winner"));
+        return merge(
+                FsConflictsTest::twoNodes, tree -> tree.write("mine", "loser"), tree -> tree.write("theirs", "winner"));
     }
 
     private int conflicts(String... arguments) {
@@ -324,7 +327,10 @@ final class FsConflictsTest {
 
     @Test
     void aVmidThatBothSidesUsedIsSkippedUnlessBothPathsAreNamed() throws Exception {
-        merge(TWO_NODES, tree -> tree.write(ON_B, "loser").write("user.cfg", "loser"), tree -> tree.write(ON_A, "winner"));
+        merge(
+                FsConflictsTest::twoNodes,
+                tree -> tree.write(ON_B, "loser").write("user.cfg", "loser"),
+                tree -> tree.write(ON_A, "winner"));
 
         assertThat(conflicts("--restore")).isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).contains("'" + ON_B + "' was not restored: VMID 100 is in use by '" + ON_A + "'");
@@ -380,6 +386,17 @@ final class FsConflictsTest {
         assertThat(listed()).isEmpty();
         assertThat(conflicts("--restore")).isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).contains("no tree is kept next to " + ServedTree.database(state));
+    }
+
+    @Test
+    void withoutQuorumTheListWorksAndTheRestoreIsRefused() throws Exception {
+        mergeOneFileEach();
+        stop();
+        served = ServedTree.withoutQuorum(state);
+
+        assertThat(listed()).contains("mine created unchanged");
+        assertThat(conflicts("--restore")).isEqualTo(ExitCode.NOT_QUORATE);
+        assertThat(console.err()).contains("this node has no quorum");
     }
 
     @Test

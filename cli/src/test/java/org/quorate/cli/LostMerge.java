@@ -70,7 +70,8 @@ final class LostMerge {
             throws Exception {
         Stamp start = new Stamp(0, 1, 0);
         Path file = ServedTree.database(directory);
-        try (JournaledDatabase database = JournaledDatabase.open(file, JournaledDatabase.Settings.DEFAULT, LogSink.NONE)) {
+        try (JournaledDatabase database =
+                JournaledDatabase.open(file, JournaledDatabase.Settings.DEFAULT, LogSink.NONE)) {
             Tree own = database.loadTree(start);
             Tree leader = Tree.create(TreeStore.NONE, LogSink.NONE, start);
             common.accept(new Editor(own, 1));

@@ -3,12 +3,18 @@ package org.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.store.DatabaseException;
 import org.quorate.clusterfs.store.JournaledDatabase;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Operation;
+import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.control.ControlServer;
 import org.quorate.pmxcfs.files.DebugSwitch;
 import org.quorate.pmxcfs.files.MountedFiles;
@@ -25,7 +31,7 @@ final class ServedTree implements AutoCloseable {
     private final FileSystemThread thread;
     private final ControlServer server;
 
-    private ServedTree(Path directory, WallClock clock) throws Exception {
+    private ServedTree(Path directory, WallClock clock, boolean quorate) throws Exception {
         lock = ExclusiveLock.open(directory.resolve(".pmxcfs.lockfile"));
         assertThat(lock.tryLock()).isZero();
         database = JournaledDatabase.open(database(directory), JournaledDatabase.Settings.DEFAULT, LogSink.NONE);
@@ -33,7 +39,7 @@ final class ServedTree implements AutoCloseable {
         thread = new FileSystemThread(
                         tree,
                         new NodeStatus("n", 1, 1, LogSink.NONE),
-                        new LocalWriting(tree, clock),
+                        quorate ? new LocalWriting(tree, clock) : new NoQuorum(),
                         clock,
                         failure -> {
                             throw new AssertionError(failure);
@@ -44,11 +50,43 @@ final class ServedTree implements AutoCloseable {
     }
 
     static ServedTree in(Path directory) throws Exception {
-        return new ServedTree(directory, WallClock.SYSTEM);
+        return new ServedTree(directory, WallClock.SYSTEM, true);
     }
 
     static ServedTree in(Path directory, WallClock clock) throws Exception {
-        return new ServedTree(directory, clock);
+        return new ServedTree(directory, clock, true);
+    }
+
+    static ServedTree withoutQuorum(Path directory) throws Exception {
+        return new ServedTree(directory, WallClock.SYSTEM, false);
+    }
+
+    /** Refuses every change, as a node in a minority does. */
+    private static final class NoQuorum implements Writing {
+        @Override
+        public boolean isQuorate() {
+            return false;
+        }
+
+        @Override
+        public void change(Operation operation, Consumer<Result> caller) {
+            caller.accept(Result.refused(Errno.EACCES));
+        }
+
+        @Override
+        public void append(TreePath path, byte[] data, Consumer<Result> caller) {
+            caller.accept(Result.refused(Errno.EACCES));
+        }
+
+        @Override
+        public void tellOthers(int subtype, byte[] body) {
+            // There are no other nodes.
+        }
+
+        @Override
+        public void tick() {
+            // Nothing is waiting.
+        }
     }
 
     static Path database(Path directory) {

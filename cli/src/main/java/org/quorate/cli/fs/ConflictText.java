@@ -71,7 +71,8 @@ public final class ConflictText {
                     .put("common_version", new BigInteger(Long.toUnsignedString(file.commonVersion())));
         }
         document.put(
-                "compared", review == null ? null : Integer.valueOf(review.file().number()));
+                "compared",
+                review == null ? null : Integer.valueOf(review.file().number()));
         ArrayNode differences = document.putArray("differences");
         for (Conflict each : review == null ? List.<Conflict>of() : review.conflicts()) {
             differences
