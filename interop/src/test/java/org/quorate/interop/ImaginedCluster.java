@@ -129,7 +129,7 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
                 List.of(),
                 List.of(),
                 null,
-                new Tree("/etc/pve", mount, settings(), Map.of(), Map.of(), "", false, false, 1_300_000, 52_000),
+                new Tree("/etc/pve", mount, settings(), Map.of(), Map.of(), "", false, false, 1_300_000, 52_000, 0),
                 null,
                 events(id),
                 List.of(

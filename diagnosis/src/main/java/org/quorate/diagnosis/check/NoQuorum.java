@@ -16,6 +16,7 @@ public final class NoQuorum extends Check {
         super("QR-QUORUM-002", Stage.CONSEQUENCE, "There is no quorum", """
                 The nodes that this one sees have too few votes, so /etc/pve is read-only and no guest starts. Bring
                 the others back. Only if they are surely switched off, 'pvecm expected' lets the rest go on.
+                If they were only cut off and wrote too, one side loses its changes; see 'quorate fs conflicts'.
                 """);
     }
 

@@ -7,6 +7,7 @@ import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Tree;
 import org.quorate.diagnosis.fact.Unit;
 import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.finding.Draft;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
@@ -18,8 +19,11 @@ public final class OutsideOfGroup extends Check {
     public OutsideOfGroup() {
         super("QR-FS-002", Stage.SYMPTOM, "A node's file system is not in the group", """
                 The node is in the ring and its file system runs, but it takes no part in the replication: it was
-                started in local mode (pmxcfs -l), or has lost its engine. What is written there in local mode can
-                replace the cluster's files later.
+                started in local mode (pmxcfs -l), or has lost its engine. A restart makes it join. If the cluster
+                has written anything meanwhile, the cluster's files replace the changes made in local mode; the node
+                keeps a copy, and 'quorate fs conflicts' lists and restores them. If the cluster has written
+                nothing, all nodes take those changes. If a node runs the pmxcfs of Proxmox VE or an earlier
+                release, the side with more changes wins instead, so the doctor prints no restart command.
                 """);
     }
 
@@ -45,19 +49,36 @@ public final class OutsideOfGroup extends Check {
                                 .isEmpty())
                         .map(files -> "kill " + files.pid() + " && tail --pid " + files.pid() + " -f /dev/null && ")
                         .orElse("");
-                exam.report(
+                Draft draft = exam.report(
                                 Severity.FAILURE,
                                 node.id(),
                                 "the file system of " + node + " takes no part in the cluster's")
                         .because("the node is not in the group " + Ring.TREE_GROUP
                                 + (end.isEmpty() ? "" : ", and its pmxcfs was started by hand"))
-                        .explains(Subject.files(node.id()))
-                        .remedy(
-                                "Restart it as a service.",
-                                exam.cluster().practice() != null
-                                        ? exam.commands().engine("restart", node)
-                                        : exam.commands().on(node.id(), end + "systemctl restart pve-cluster"));
+                        .explains(Subject.files(node.id()));
+                if (exam.nodes().stream().allMatch(OutsideOfGroup::prefersTheQuorum)) {
+                    draft.remedy(
+                            "Restart it as a service. If the cluster has written meanwhile, its files replace the changes made"
+                                    + " there in local mode, which 'quorate fs conflicts' on that node then lists and restores."
+                                    + " Otherwise all nodes take those changes.",
+                            exam.cluster().practice() != null
+                                    ? exam.commands().engine("restart", node)
+                                    : exam.commands().on(node.id(), end + "systemctl restart pve-cluster"));
+                } else {
+                    draft.because("a node runs the pmxcfs of Proxmox VE or of an earlier release")
+                            .remedy(
+                                    "If nothing was written there in local mode, restart it as a service. Otherwise a restart can"
+                                            + " replace the cluster's files: copy what you need from its /etc/pve, stop its pmxcfs, rename"
+                                            + " /var/lib/pve-cluster, and start pve-cluster. The node then takes the cluster's files.");
+                }
             }
         }
+    }
+
+    /** Whether the node lets a quorum's writes win over changes from local mode. That began with the release that keeps trees. */
+    private static boolean prefersTheQuorum(Node node) {
+        Tree tree = node.facts().tree();
+        return (tree == null || tree.keptTrees() != null)
+                && node.facts().program(Program.FILES).map(Program::isQuorate).orElse(true);
     }
 }

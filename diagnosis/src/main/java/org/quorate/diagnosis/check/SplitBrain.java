@@ -16,8 +16,10 @@ public final class SplitBrain extends Check {
     public SplitBrain() {
         super("QR-QUORUM-001", Stage.STANDSTILL, "Two parts have quorum at once", """
                 Two rings without a common node are both quorate, as after 'pvecm expected' on a node that was only
-                cut off. Both write, and when they meet the changes of one are lost. Stop the smaller part, and save
-                its files before it joins again.
+                cut off. Both write, and when they meet, the files of one side replace those of the other. Stop the
+                smaller side, and back up its files before it joins again. Among Quorate nodes, a side with lowered
+                expected votes loses against what a real quorum wrote; otherwise the side with more changes wins.
+                On a Quorate node that lost, 'quorate fs conflicts' lists and restores its changes.
                 """);
     }
 
@@ -40,7 +42,8 @@ public final class SplitBrain extends Check {
                                         .map(exam.cluster()::title)
                                         .toList()) + " has quorum, too")
                         .remedy(
-                                "Stop that node's engine now. Save what was written there, with 'quorate fs backup', before it joins again.",
+                                "Stop that node's engine now. Save what was written there, with 'quorate fs backup', before it joins again."
+                                        + " Afterwards 'quorate fs conflicts' on the side that lost lists its changes.",
                                 exam.cluster().practice() != null
                                         ? exam.commands().quorate("stop " + node.id())
                                         : exam.commands().on(node.id(), "systemctl stop corosync"));

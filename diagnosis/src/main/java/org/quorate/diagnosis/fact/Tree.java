@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.fact;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster file system on a node.
@@ -13,6 +14,7 @@ import java.util.Map;
  * @param changing whether {@code pvecm} or the service is at work here
  * @param databaseBytes of config.db; -1 if unknown, as the next
  * @param journalBytes 0 with the original
+ * @param keptTrees how many trees that lost a merge are stored next to config.db; null from a release that keeps none
  */
 public record Tree(
         String mount,
@@ -24,7 +26,8 @@ public record Tree(
         boolean hasJoinJournal,
         boolean changing,
         long databaseBytes,
-        long journalBytes) {
+        long journalBytes,
+        @Nullable Integer keptTrees) {
     /** Of the mount. */
     public enum State {
         WRITABLE,

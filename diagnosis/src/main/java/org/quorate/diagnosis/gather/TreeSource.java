@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Tree;
 
@@ -99,7 +100,17 @@ final class TreeSource {
                 Files.exists(directory.resolve("join.json")),
                 site.practice() == null && isChanging(),
                 isReadable ? site.database().toFile().length() : -1,
-                isReadable ? journalBytes(directory) : -1);
+                isReadable ? journalBytes(directory) : -1,
+                keptTrees(site));
+    }
+
+    /** Counts the files that pmxcfs wrote before it lost a merge. A user who may not list the directory sees none. */
+    static int keptTrees(Site site) {
+        Pattern kept =
+                Pattern.compile(Pattern.quote(site.database().getFileName() + ".conflict-") + "\\d+-\\w+-common-\\d+");
+        return (int) KernelFiles.names(site.filesDirectory()).stream()
+                .filter(kept.asMatchPredicate())
+                .count();
     }
 
     /** A command or the service has the machine's lock. It is not opened: closing it would end this process's own hold. */

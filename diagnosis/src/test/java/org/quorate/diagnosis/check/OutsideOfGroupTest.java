@@ -18,5 +18,23 @@ class OutsideOfGroupTest {
         assertThat(finding.headline()).contains("takes no part");
         assertThat(finding.command())
                 .isEqualTo("kill 101 && tail --pid 101 -f /dev/null && systemctl restart pve-cluster");
+        assertThat(finding.advice()).contains("replace the changes made there in local mode", "quorate fs conflicts");
+    }
+
+    @Test
+    void noRestartIsPrintedIfANodeRunsProxmoxsPmxcfs() {
+        Finding finding = ward.set(1, "/ring/groups/pve_dcdb_v1", List.of(2, 3))
+                .set(3, "/programs/1/is_quorate", false)
+                .first(new OutsideOfGroup(), Severity.FAILURE);
+        assertThat(finding.command()).isEmpty();
+        assertThat(finding.advice()).contains("a restart can replace the cluster's files");
+    }
+
+    @Test
+    void noRestartIsPrintedIfANodeRunsAnEarlierRelease() {
+        Finding finding = ward.set(1, "/ring/groups/pve_dcdb_v1", List.of(2, 3))
+                .set(2, "/tree/kept_trees", null)
+                .first(new OutsideOfGroup(), Severity.FAILURE);
+        assertThat(finding.command()).isEmpty();
     }
 }

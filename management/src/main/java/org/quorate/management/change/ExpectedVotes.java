@@ -62,7 +62,9 @@ public final class ExpectedVotes {
         }
         String danger = !absent.isEmpty() && canSplit(all, quorum, votes.flags())
                 ? ListedNode.names(absent)
-                        + " can be quorate without this node. If they are only cut off, both parts will write, and one part's changes will be lost.\nAre they switched off?"
+                        + " can be quorate without this node. If they are only cut off, both sides will write, and one side's changes will be"
+                        + " removed from /etc/pve when they meet. Among Quorate nodes this side loses against what a real quorum"
+                        + " wrote, and 'quorate fs conflicts' restores its changes.\nAre they switched off?"
                 : "";
         return new Outlook(present, all, quorum, absent, danger);
     }

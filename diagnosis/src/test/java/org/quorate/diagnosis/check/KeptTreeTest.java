@@ -1,0 +1,23 @@
+package org.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class KeptTreeTest {
+    private final Ward ward = new Ward(3);
+
+    @Test
+    void theCommandOnlyListsOnTheNodeThatLost() {
+        Finding finding = ward.set(2, "/tree/kept_trees", 2).first(new KeptTree(), Severity.WARNING);
+        assertThat(finding.headline()).contains("pvhp2", "lost changes");
+        assertThat(finding.command()).isEqualTo("ssh root@10.77.0.2 'quorate fs conflicts'");
+    }
+
+    @Test
+    void aReleaseThatKeepsNoTreesHasNoFinding() {
+        assertThat(ward.set(2, "/tree/kept_trees", null).report().findings()).isEmpty();
+    }
+}
