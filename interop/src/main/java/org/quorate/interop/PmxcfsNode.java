@@ -87,10 +87,20 @@ public final class PmxcfsNode implements AutoCloseable {
 
     /** Starts it with the machine's file as it is, and waits until it is mounted. */
     public void start() {
+        launch(List.of());
+    }
+
+    /** Starts it as {@code pmxcfs -l} does, and waits until it is mounted. */
+    public void startInLocalMode() {
+        launch(List.of("-l"));
+    }
+
+    private void launch(List<String> flags) {
         try {
             Files.createDirectories(directory);
             Files.deleteIfExists(pidFile());
-            process = new ProcessBuilder(node.beside(command()))
+            process = new ProcessBuilder(node.beside(
+                            Stream.concat(command().stream(), flags.stream()).toList()))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
@@ -189,6 +199,11 @@ public final class PmxcfsNode implements AutoCloseable {
     /** The data base, for when the process has ended. */
     public Path database() {
         return directory.resolve("state").resolve("config.db");
+    }
+
+    /** The control socket, for {@code quorate fs --socket}. */
+    public Path socket() {
+        return directory.resolve("run").resolve("control.sock");
     }
 
     /** The machine's file, which follows the tree's. */
