@@ -8,24 +8,30 @@ import org.quorate.config.key.TotemKeys;
  *
  * @param fastRecovery whether lost tokens, lost packets and dead links are made up for as soon as they are measured
  * @param fastFailover whether the exit of this node's process is announced to the other nodes
- * @param silenceMs after which a node that does not answer is given up; 0 leaves that to the ring's timeouts
+ * @param silenceMs {@code totem.silence_timeout} as configured, in ms
+ * @param leaseMs how long a quorum lease outlasts the last contact, in ms; 0 if this node grants no leases
  * @param isOfLayout3 whether the node behaves as the program that wrote recordings of layout 3; only a replay sets it
  */
-public record FailureDetection(boolean fastRecovery, boolean fastFailover, int silenceMs, boolean isOfLayout3) {
+public record FailureDetection(
+        boolean fastRecovery, boolean fastFailover, int silenceMs, int leaseMs, boolean isOfLayout3) {
     /** Nothing: as corosync. */
-    public static final FailureDetection BY_TIMEOUTS = new FailureDetection(false, false, 0, false);
+    public static final FailureDetection BY_TIMEOUTS = new FailureDetection(false, false, 0, 0, false);
 
     static FailureDetection of(KeyValues values) {
+        int silenceMs = values.integer(TotemKeys.SILENCE_TIMEOUT_MS);
+        // A new ring waits for the leases of former members, so they must not last much longer than the timeouts do.
+        long timeoutsMs = values.number(TotemKeys.TOKEN_MS) + values.number(TotemKeys.CONSENSUS_MS);
         return new FailureDetection(
                 values.isOn(TotemKeys.FAST_RECOVERY),
                 values.isOn(TotemKeys.FAST_FAILOVER),
-                values.integer(TotemKeys.SILENCE_TIMEOUT_MS),
+                silenceMs,
+                (int) Math.min(silenceMs, Math.max(TotemKeys.MIN_SILENCE_MS, timeoutsMs)),
                 false);
     }
 
     /** The same settings as the program that wrote recordings of layout 3 understood them. */
     public FailureDetection ofLayout3() {
-        return new FailureDetection(fastRecovery, fastFailover, silenceMs, true);
+        return new FailureDetection(fastRecovery, fastFailover, silenceMs, 0, true);
     }
 
     /** Whether ICMP "port unreachable" evicts a node. It never does outside of a replay. */

@@ -8,6 +8,7 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.config.KnetParameters;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
+import org.quorate.knet.Leases;
 import org.quorate.knet.SendError;
 import org.quorate.knet.StatisticVisitor;
 import org.quorate.totem.LossRepair;
@@ -32,6 +33,10 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     @Override
     public TotemTransport transport() {
         return this;
+    }
+
+    Leases leases() {
+        return knet.leases();
     }
 
     // ---- totem's way down

@@ -23,6 +23,7 @@ import org.quorate.knet.SendError;
 import org.quorate.services.Services;
 import org.quorate.services.StartResult;
 import org.quorate.services.cfg.ShutdownNegotiation;
+import org.quorate.services.framework.MemberLeases;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.votequorum.QuorumDevice;
 import org.quorate.totem.QueueLevel;
@@ -136,9 +137,20 @@ public final class Node {
         }
         reconfiguration = new Reconfiguration(configuration, cmap, network, totem, addresses, outputs, log);
         stopping = new Stopping(timers, totem, this::leave);
-        NodeServiceHost host =
-                new NodeServiceHost(stored, totem, network, outputs, reconfiguration, stopping, this::exit);
+        KnetLeases leases = network instanceof KnetNetwork knet ? new KnetLeases(knet.leases(), totem) : null;
+        NodeServiceHost host = new NodeServiceHost(
+                stored,
+                totem,
+                network,
+                leases == null ? MemberLeases.NONE : leases,
+                outputs,
+                reconfiguration,
+                stopping,
+                this::exit);
         services = new Services(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
+        if (leases != null) {
+            leases.connect(services.votequorum().lease());
+        }
         delivery.connect(services, stopping);
         stopping.connect(services);
         services.quorum().addInternalListener((view, quorate, ringId) -> {

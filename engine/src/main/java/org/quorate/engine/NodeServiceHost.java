@@ -1,6 +1,7 @@
 package org.quorate.engine;
 
 import org.quorate.base.RingId;
+import org.quorate.services.framework.MemberLeases;
 import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.Totem;
@@ -16,6 +17,7 @@ final class NodeServiceHost implements ServiceHost {
     private final StoredState stored;
     private final Totem totem;
     private final RingNetwork network;
+    private final MemberLeases leases;
     private final NodeOutputs outputs;
     private final Reconfiguration reconfiguration;
     private final Stopping stopping;
@@ -25,6 +27,7 @@ final class NodeServiceHost implements ServiceHost {
             StoredState stored,
             Totem totem,
             RingNetwork network,
+            MemberLeases leases,
             NodeOutputs outputs,
             Reconfiguration reconfiguration,
             Stopping stopping,
@@ -32,6 +35,7 @@ final class NodeServiceHost implements ServiceHost {
         this.stored = stored;
         this.totem = totem;
         this.network = network;
+        this.leases = leases;
         this.outputs = outputs;
         this.reconfiguration = reconfiguration;
         this.stopping = stopping;
@@ -67,6 +71,11 @@ final class NodeServiceHost implements ServiceHost {
     @Override
     public void forceGather() {
         totem.forceGather();
+    }
+
+    @Override
+    public MemberLeases leases() {
+        return leases;
     }
 
     @Override

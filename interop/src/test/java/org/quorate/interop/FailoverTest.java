@@ -50,21 +50,6 @@ class FailoverTest extends InteropTest {
     }
 
     @Test
-    void aSilentMachineIsGivenUpIfTheFileSaysSo() {
-        try (Cluster cluster = Cluster.of("silence", RING.with("silence_timeout", "3000"), QUORATE, QUORATE, QUORATE)) {
-            cluster.form();
-
-            cluster.faults().partition(List.of(List.of(1, 2), List.of(3)));
-
-            cluster.awaitRing(LIMIT, 1, 2);
-            cluster.awaitRing(LIMIT, 3);
-            assertThat(cluster.node(3).isQuorate()).isFalse();
-            assertThat(cluster.node(3).log().linesWith("has not answered on any link for 3000 ms"))
-                    .hasSize(2);
-        }
-    }
-
-    @Test
     void lostTokensAndPacketsAreMadeUpFor() {
         try (Cluster cluster = Cluster.of("lossy", RING, QUORATE, QUORATE, QUORATE)) {
             cluster.faults().separateDatagrams();

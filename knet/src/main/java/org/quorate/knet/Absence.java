@@ -1,6 +1,6 @@
 package org.quorate.knet;
 
-/** What {@link Departures} has against one host. Any authenticated packet of the host speaks for it. */
+/** What the replay of a recording of layout 3 has against one host. Any authenticated packet of the host speaks for it. */
 final class Absence {
     /** Nothing has come since a ping was sent. */
     boolean isUnanswered;

@@ -3,6 +3,7 @@ package org.quorate.knet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.knet.crypto.CryptoSlots;
 import org.quorate.knet.crypto.PacketProtection;
+import org.quorate.knet.packet.LeaseField;
 import org.quorate.knet.packet.PingPacket;
 import org.quorate.knet.packet.PmtudPacket;
 import org.quorate.knet.packet.Protocol;
@@ -17,6 +18,7 @@ final class ControlSender {
     private final HandleStatistics statistics;
     private byte[] clear = new byte[MARGIN + PingPacket.BYTES + MARGIN];
     private byte[] wire = new byte[256];
+    private boolean asksForLeases;
 
     ControlSender(int localNodeId, CryptoSlots crypto, DatagramSender below, HandleStatistics statistics) {
         this.localNodeId = localNodeId;
@@ -25,14 +27,31 @@ final class ControlSender {
         this.statistics = statistics;
     }
 
+    /** Whether pings ask for a lease also from hosts that are not known to grant any. */
+    void setAsksForLeases(boolean asks) {
+        asksForLeases = asks;
+    }
+
     /** Returns the bytes put on the wire. */
     int ping(Link link, long nowNanos, int seq, boolean timed) {
         PingPacket.encode(clear, MARGIN, localNodeId, link.id, nowNanos, seq, timed);
+        if (link.host.lease.isGrantor) {
+            PingPacket.encodeRequest(clear, MARGIN, nowNanos, LeaseField.RENEWAL);
+        } else if (asksForLeases) {
+            PingPacket.encodeRequest(clear, MARGIN, nowNanos, LeaseField.REQUEST);
+        }
         return send(link, PingPacket.BYTES, link.statistics.ping);
     }
 
     void pong(Link link, byte[] ping, int offset) {
         PingPacket.encodePong(clear, MARGIN, localNodeId, ping, offset);
+        int _ = send(link, PingPacket.BYTES, link.statistics.pong);
+    }
+
+    /** Sends a pong that grants a lease; the parameters are those of {@link PingPacket#encodeGrant}. */
+    void grant(Link link, byte[] ping, int offset, int leaseMs, int silenceDigest) {
+        PingPacket.encodePong(clear, MARGIN, localNodeId, ping, offset);
+        PingPacket.encodeGrant(clear, MARGIN, leaseMs, silenceDigest);
         int _ = send(link, PingPacket.BYTES, link.statistics.pong);
     }
 

@@ -14,6 +14,7 @@ final class Host {
     final @Nullable Link[] links = new @Nullable Link[LinkParameters.MAX_LINKS];
     final SenderState sender = new SenderState();
     final Absence absence = new Absence();
+    final Lease lease = new Lease();
 
     /** Links data is sent on now, set by {@link LinkSelection}. */
     final Link[] active = new Link[LinkParameters.MAX_LINKS];

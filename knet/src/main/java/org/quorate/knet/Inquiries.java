@@ -37,6 +37,7 @@ final class Inquiries {
     private final LinkSelection selection;
     private final Timer step;
     private boolean isOn;
+    private boolean detectsDeafHosts;
     private int open;
     private IntSupplier lastSeq = () -> 0;
 
@@ -61,6 +62,11 @@ final class Inquiries {
             }
         }
         isOn = on;
+    }
+
+    /** Off only in the replay of a recording whose program did not do it. */
+    void setDetectsDeafHosts(boolean detects) {
+        detectsDeafHosts = detects;
     }
 
     /** @param source of the number of this node's last message, which every ping tells */
@@ -161,6 +167,26 @@ final class Inquiries {
     /** Whether a link without pongs has been asked often enough to be called silent. */
     boolean isSilent(Link link) {
         return !isOn || !link.connected || link.inquiry.misses >= MISSES_OF_SILENCE;
+    }
+
+    /**
+     * Whether the host at the other end of this link has stopped hearing this node: all its links would be down by now if none of them were young.
+     * A young link has up to ten times the timeout. A node that cannot send would go on receiving joins meanwhile, wait for a commit token in vain,
+     * and report its old quorum for a token timeout longer.
+     */
+    boolean isDeaf(Link arrival) {
+        if (!detectsDeafHosts || arrival.inquiry.misses < MISSES_OF_SILENCE) {
+            return false;
+        }
+        for (Link link : arrival.host.links) {
+            if (link != null
+                    && link.isUp()
+                    && (link.inquiry.misses < MISSES_OF_SILENCE
+                            || timers.nowNanos() - link.lastPongNanos < link.timeoutNanos(1))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether pings are sent whose answers say more of a stall than of the link's latency. */

@@ -40,8 +40,9 @@ public final class Knet {
     private final PathMtuDiscovery mtuDiscovery;
     private final Heartbeat heartbeat;
     private final Inquiries inquiries;
-    private final Departures departures;
+    private final ReplayedSilenceEviction replayedSilence;
     private final ReplayedIcmpEviction replayedIcmpEviction;
+    private final Leases leases;
     private final PeerFaults faults;
     private final Topology topology;
     private final Transmitter transmitter;
@@ -98,8 +99,9 @@ public final class Knet {
         mtuDiscovery = new PathMtuDiscovery(timers, log, hosts, crypto, control, selection, this::tellAbove);
         topology = new Topology(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
         inquiries = new Inquiries(timers, log, hosts, control, selection);
-        departures = new Departures(timers, hosts, inquiries, above);
-        replayedIcmpEviction = new ReplayedIcmpEviction(timers, hosts, inquiries, departures);
+        replayedSilence = new ReplayedSilenceEviction(timers, hosts, inquiries, above);
+        replayedIcmpEviction = new ReplayedIcmpEviction(timers, hosts, inquiries, replayedSilence);
+        leases = new Leases(timers, hosts, control, inquiries);
         heartbeat = new Heartbeat(timers, log, hosts, control, selection, mtuDiscovery, inquiries);
         faults = new PeerFaults(timers, log, hosts);
         transmitter = new Transmitter(
@@ -116,6 +118,7 @@ public final class Knet {
                 inquiries,
                 selection,
                 control,
+                leases,
                 faults,
                 above,
                 statistics);
@@ -159,7 +162,9 @@ public final class Knet {
         selection.setMode(next.linkMode());
         mtuDiscovery.setRepeating(next.detection().fastRecovery());
         inquiries.setOn(next.detection().fastRecovery());
-        departures.configure(next.detection());
+        replayedSilence.configure(next.detection());
+        inquiries.setDetectsDeafHosts(!next.detection().isOfLayout3());
+        leases.configure(next.detection().leaseMs());
         replayedIcmpEviction.setOn(next.detection().evictsOnIcmp());
         firewallLimitsMtu = !next.detection().fastRecovery() || next.detection().isOfLayout3();
     }
@@ -173,6 +178,7 @@ public final class Knet {
         transmitter.setForwarding(true);
         topology.enableLinks();
         topology.reselectAll();
+        leases.start();
         tick.start(Protocol.TICK_NANOS / 2);
         topology.tellAbove();
     }
@@ -287,10 +293,15 @@ public final class Knet {
         }
         nextProbeNanos = timers.nowNanos() + PROBE_INTERVAL_NANOS;
         for (Host host : hosts.all()) {
-            if (Integer.bitCount(host.linksUp()) > 1 || departures.countsSilence()) {
+            if (Integer.bitCount(host.linksUp()) > 1 || replayedSilence.countsSilence()) {
                 inquiries.ask(host);
             }
         }
+    }
+
+    /** The leases of {@code totem.silence_timeout}. */
+    public Leases leases() {
+        return leases;
     }
 
     /** Whether data can be sent to the host; always for this node. */
@@ -381,7 +392,8 @@ public final class Knet {
         tick.start(Protocol.TICK_NANOS);
         heartbeat.onTick(transmitter.lastSeq());
         mtuDiscovery.onTick();
-        departures.onTick();
+        replayedSilence.onTick();
+        leases.onTick();
         topology.tellAbove();
     }
 

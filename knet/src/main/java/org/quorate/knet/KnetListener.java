@@ -14,7 +14,7 @@ public interface KnetListener {
     void onReachabilityChanged(int hostId, boolean reachable);
 
     /**
-     * A host is not to be waited for, as far as the configuration lets knet say so. Told once, until the host has been heard again.
+     * A host is to be evicted. Only the replay of a recording of layout 3 calls this, once until the host has been heard again.
      *
      * @param reason for the log, behind the words "node 3"
      */

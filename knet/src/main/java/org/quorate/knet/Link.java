@@ -96,8 +96,12 @@ final class Link {
     }
 
     void adjustTimeout() {
-        adjustedTimeoutNanos =
-                pongTimeoutNanos * backoff + Protocol.LATENCY_MULTIPLIER * latencyMicros * NANOS_PER_MICRO;
+        adjustedTimeoutNanos = timeoutNanos(backoff);
+    }
+
+    /** How long the link may be without a pong at this factor, which falls from 10 to 1 in the first seconds of a link. */
+    long timeoutNanos(int factor) {
+        return pongTimeoutNanos * factor + Protocol.LATENCY_MULTIPLIER * latencyMicros * NANOS_PER_MICRO;
     }
 
     LinkStatus status() {

@@ -37,6 +37,7 @@ final class Receiver {
     private final Inquiries inquiries;
     private final LinkSelection selection;
     private final ControlSender control;
+    private final Leases leases;
     private final PeerFaults faults;
     private final KnetListener above;
     private final HandleStatistics statistics;
@@ -57,6 +58,7 @@ final class Receiver {
             Inquiries inquiries,
             LinkSelection selection,
             ControlSender control,
+            Leases leases,
             PeerFaults faults,
             KnetListener above,
             HandleStatistics statistics) {
@@ -70,6 +72,7 @@ final class Receiver {
         this.inquiries = inquiries;
         this.selection = selection;
         this.control = control;
+        this.leases = leases;
         this.faults = faults;
         this.above = above;
         this.statistics = statistics;
@@ -190,7 +193,7 @@ final class Receiver {
         } else {
             sender.onUntimedPing(ping.seq());
         }
-        control.pong(link, packet, offset);
+        leases.answer(link, ping, packet, offset);
         inquiries.onPing(link);
     }
 
@@ -198,6 +201,7 @@ final class Receiver {
         if (ping.decode(packet, offset, length)) {
             link.statistics.pong.received(length);
             heartbeat.onPong(link, ping);
+            leases.onPong(link.host, ping);
         }
     }
 
@@ -224,6 +228,10 @@ final class Receiver {
             statistics.rxCryptPackets++;
         }
         Host host = link.host;
+        if (host.lease.isIgnored || inquiries.isDeaf(link)) {
+            debug("rx: Source host %d answers no ping. Discarding packet.", host.id);
+            return;
+        }
         if (!host.reachable && !admitEarly(link)) {
             debug("rx: Source host %d not reachable yet. Discarding packet.", host.id);
             return;

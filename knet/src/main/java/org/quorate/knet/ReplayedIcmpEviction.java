@@ -21,11 +21,11 @@ final class ReplayedIcmpEviction {
     private final Timers timers;
     private final HostTable hosts;
     private final Inquiries inquiries;
-    private final Departures departures;
+    private final ReplayedSilenceEviction departures;
     private final Timer step;
     private boolean isOn;
 
-    ReplayedIcmpEviction(Timers timers, HostTable hosts, Inquiries inquiries, Departures departures) {
+    ReplayedIcmpEviction(Timers timers, HostTable hosts, Inquiries inquiries, ReplayedSilenceEviction departures) {
         this.timers = timers;
         this.hosts = hosts;
         this.inquiries = inquiries;

@@ -95,7 +95,6 @@ public final class Services implements TotemListener {
         this.counters = new ServiceCounters(cmap);
         this.channel = new ServiceChannel(sender, counters);
         this.gate = new RequestGate(sender, channel);
-        this.sync = new SyncEngine(sender, channel, new Participants(), log, this::onSynchronized);
         this.statisticsTimer = timers.create("service statistics", this::onStatisticsTimer);
         this.cmapService = new CmapService(localNodeId, cmap, log, channel, host);
         this.cfgService = new CfgService(localNodeId, cmap, addresses, timers, log, channel, host);
@@ -103,6 +102,8 @@ public final class Services implements TotemListener {
         this.quorumService = new QuorumService(log);
         this.votequorumService =
                 new VotequorumService(localNodeId, cmap, timers, log, channel, host, allowUnsafeQuorum, quorumService);
+        this.sync = new SyncEngine(
+                sender, channel, new Participants(), votequorumService.leaseWait(), log, this::onSynchronized);
     }
 
     /**

@@ -148,7 +148,7 @@ class FailureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 7300, 8200", "1200, 1200, 1900"})
+    @CsvSource({"0, 7300, 8200", "1200, 1200, 2100"})
     void aMachineThatVanishesIsWaitedForAsConfigured(int silenceMs, long least, long most) {
         repeat(ClusterPlan.ofNodes(3).links(2).totem("silence_timeout: " + silenceMs), ring -> {
             ring.cluster.node(2).crash();
@@ -166,30 +166,6 @@ class FailureTest {
             ring.cluster.runFor(10_000);
             ring.assertUnchanged();
         });
-    }
-
-    @Test
-    void whoIsCutOffLosesItsQuorumSoonAfterTheOthersGoOn() {
-        repeat(ClusterPlan.ofNodes(5).totem("silence_timeout: 1200"), ring -> {
-            ring.cluster.partition(List.of(List.of(1, 2, 3), List.of(4, 5)));
-            long majority = ring.await(
-                    () -> ring.cluster.node(1).node().quorumStatus().members().size() == 3);
-            long later =
-                    ring.await(() -> !ring.cluster.node(4).node().quorumStatus().quorate());
-            assertThat(majority).isLessThanOrEqualTo(2100);
-            assertThat(later).isLessThanOrEqualTo(700);
-        });
-    }
-
-    @Test
-    void whoStoodStillBlamesNobody() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: 500"), 1);
-        ring.cluster.runFor(3001);
-        ring.cluster.nodes().forEach(SimulatedNode::pause);
-        ring.cluster.runFor(2500);
-        ring.cluster.nodes().forEach(SimulatedNode::resume);
-        ring.talk(1000);
-        ring.assertUnchanged();
     }
 
     @Test

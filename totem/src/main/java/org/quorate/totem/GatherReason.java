@@ -20,7 +20,8 @@ enum GatherReason {
     INTERFACE_CHANGE(15, "interface change"),
 
     /** Quorate's own. */
-    MEMBER_DEPARTED(16, "a member is gone or silent");
+    MEMBER_DEPARTED(16, "a member is gone or silent"),
+    LEASE_EXPIRED(17, "the quorum lease expired");
 
     final int number;
     final String text;

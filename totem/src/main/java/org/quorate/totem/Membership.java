@@ -298,6 +298,14 @@ final class Membership {
         createCommitToken();
     }
 
+    /** Goes on alone at once. No join can draw this node back into its old ring first, because the commit token is made in the same input. */
+    void isolate() {
+        ring.proc.setOnly(ring.self);
+        ring.failed.clear();
+        enterGather(GatherReason.LEASE_EXPIRED);
+        formSingleton();
+    }
+
     private void createCommitToken() {
         log.debug("Creating commit token because I am the rep.");
         RingId next = new RingId(ring.self, ring.highestRingSeq + RING_SEQ_STEP);

@@ -212,6 +212,25 @@ public final class Totem implements OrderedSender {
         }
     }
 
+    /**
+     * Leaves the ring for a ring of this node alone, from any state and without asking anybody. The node merges with the others again as
+     * after a partition, so all of them see it leave and join.
+     */
+    public void isolate() {
+        if (!isRunning()) {
+            return;
+        }
+        if (ring.state == TotemState.RECOVERY) {
+            recovery.breakOff();
+        }
+        membership.isolate();
+    }
+
+    /** Whether the leave message of a node has arrived since the last ring; still valid while the next configuration is delivered. */
+    public boolean hasSentLeave(int nodeId) {
+        return ring.leavers.contains(nodeId);
+    }
+
     private boolean isRunning() {
         return ring.started && !ring.left;
     }

@@ -10,8 +10,8 @@ public final class TotemKeys {
 
     private static final int MIN_TIMEOUT_MS = 30;
 
-    /** A collection of garbage or a burst of loss can last a good part of this. */
-    private static final int MIN_SILENCE_MS = 500;
+    /** The least {@code silence_timeout} other than 0, in ms. A garbage collection or a burst of loss can last a good part of this. */
+    public static final int MIN_SILENCE_MS = 500;
 
     /** A third of the shortest token timeout. */
     private static final int MAX_LINGER_MS = 10;
@@ -249,7 +249,7 @@ public final class TotemKeys {
             .range("0, or " + MIN_SILENCE_MS + " or more")
             .check(TotemKeys::checkSilence)
             .means(
-                    "Quorate's own, with knet: a node that answers on no link for so long is given up; 0: after token + consensus");
+                    "Quorate's own, with knet: a node that is out of contact for so long gives up quorum and is then evicted; 0: after token + consensus");
 
     public static final Key WINDOW_GROWTH = TOTEM.u32("window_growth")
             .unit("packets")

@@ -15,13 +15,28 @@ import org.quorate.base.wire.Endian;
  *  23    2  the sender's last data sequence number, big endian; 0 if it sent none
  *  25    1  1 periodic, 0 forced by the sequence counter
  * </pre>
+ *
+ * <p>Under {@code totem.silence_timeout} the 16 bytes of the time stamp, which corosync returns unread, have another layout. Byte 19 tells the
+ * two apart: in a count of nanoseconds it is below 0x3c in either byte order.
+ *
+ * <pre>
+ *   7    8  ns of the sender's monotonic clock, little endian
+ *  15    4  in a grant: digest of the members that are silent for the grantor, 0 for none
+ *  19    1  {@link LeaseField}
+ *  20    3  in a grant: ms that the lease lasts from the time stamp on, little endian
+ * </pre>
  */
 public final class PingPacket {
     public static final int BYTES = 26;
 
+    /** The longest lease that a pong can grant, in ms. */
+    public static final int MAX_LEASE_MS = 0xFF_FFFF;
+
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final int SECONDS_OFFSET = 7;
     private static final int NANOS_OFFSET = 15;
+    private static final int DIGEST_OFFSET = 15;
+    private static final int LEASE_OFFSET = 19;
     private static final int SEQ_OFFSET = 23;
     private static final int TIMED_OFFSET = 25;
 
@@ -31,6 +46,9 @@ public final class PingPacket {
     private long nanosOfSecond;
     private int seq;
     private boolean timed;
+    private LeaseField leaseField = LeaseField.NONE;
+    private int leaseMs;
+    private int silenceDigest;
 
     public static void encode(byte[] packet, int offset, int node, int link, long nowNanos, int seq, boolean timed) {
         PacketHeader.encode(packet, offset, PacketHeader.PING, node);
@@ -39,6 +57,24 @@ public final class PingPacket {
         Endian.LITTLE.putLong(packet, offset + NANOS_OFFSET, nowNanos % NANOS_PER_SECOND);
         Endian.BIG.putShort(packet, offset + SEQ_OFFSET, seq);
         packet[offset + TIMED_OFFSET] = (byte) (timed ? 1 : 0);
+    }
+
+    /** Makes a request for a lease of an encoded ping. */
+    public static void encodeRequest(byte[] ping, int offset, long nowNanos, LeaseField request) {
+        Endian.LITTLE.putLong(ping, offset + SECONDS_OFFSET, nowNanos);
+        Endian.LITTLE.putInt(ping, offset + DIGEST_OFFSET, 0);
+        Endian.LITTLE.putInt(ping, offset + LEASE_OFFSET, request.code);
+    }
+
+    /**
+     * Makes a grant of the encoded pong to a request.
+     *
+     * @param leaseMs 0 to {@link #MAX_LEASE_MS}
+     * @param silenceDigest of the members that are silent for this node, 0 for none
+     */
+    public static void encodeGrant(byte[] pong, int offset, int leaseMs, int silenceDigest) {
+        Endian.LITTLE.putInt(pong, offset + DIGEST_OFFSET, silenceDigest);
+        Endian.LITTLE.putInt(pong, offset + LEASE_OFFSET, leaseMs << Byte.SIZE | LeaseField.GRANT.code);
     }
 
     /** Writes the answer of {@code node} to a ping. */
@@ -62,6 +98,10 @@ public final class PingPacket {
         nanosOfSecond = Endian.LITTLE.getLong(packet, offset + NANOS_OFFSET);
         seq = Endian.BIG.getU16(packet, offset + SEQ_OFFSET);
         timed = packet[offset + TIMED_OFFSET] != 0;
+        int lease = Endian.LITTLE.getInt(packet, offset + LEASE_OFFSET);
+        leaseField = LeaseField.of(lease & 0xFF);
+        leaseMs = lease >>> Byte.SIZE;
+        silenceDigest = Endian.LITTLE.getInt(packet, offset + DIGEST_OFFSET);
         return true;
     }
 
@@ -83,7 +123,21 @@ public final class PingPacket {
 
     /** The time stamp in ns; arbitrary for a forged pong. */
     public long timestampNanos() {
-        return seconds * NANOS_PER_SECOND + nanosOfSecond;
+        return leaseField == LeaseField.NONE ? seconds * NANOS_PER_SECOND + nanosOfSecond : seconds;
+    }
+
+    public LeaseField leaseField() {
+        return leaseField;
+    }
+
+    /** How long the lease of a {@link LeaseField#GRANT} lasts from the time stamp on, in ms. */
+    public int leaseMs() {
+        return leaseMs;
+    }
+
+    /** The digest of the silent members in a {@link LeaseField#GRANT}; 0 in a request that has come back. */
+    public int silenceDigest() {
+        return silenceDigest;
     }
 
     public int seq() {

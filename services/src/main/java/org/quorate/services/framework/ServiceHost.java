@@ -27,6 +27,11 @@ public interface ServiceHost {
     /** Asks totem to form a new membership: {@code runtime.force_gather} was set (spec 30 §7.3). */
     void forceGather();
 
+    /** The leases of {@code totem.silence_timeout}; always the same object. */
+    default MemberLeases leases() {
+        return MemberLeases.NONE;
+    }
+
     /** Closes and opens the log files again, for log rotation. */
     void reopenLogFiles();
 

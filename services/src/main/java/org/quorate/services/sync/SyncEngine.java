@@ -13,6 +13,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.SyncParticipant;
+import org.quorate.services.framework.SyncPrecondition;
 import org.quorate.services.framework.SyncProgress;
 import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
@@ -51,6 +52,7 @@ public final class SyncEngine {
     private final OrderedSender sender;
     private final ServiceChannel channel;
     private final Registry registry;
+    private final SyncPrecondition precondition;
     private final Log log;
     private final Consumer<RingId> onComplete;
 
@@ -63,15 +65,23 @@ public final class SyncEngine {
     private int index;
     /** A sync message that found no room in the queue, retried at the next token. */
     private byte @Nullable [] unsent;
+    /** The first message of this round while it waits for the precondition. No member activates a service without it. */
+    private byte @Nullable [] heldBack;
 
     /**
      * @param onComplete all services of this ring's round are activated
      */
     public SyncEngine(
-            OrderedSender sender, ServiceChannel channel, Registry registry, Log log, Consumer<RingId> onComplete) {
+            OrderedSender sender,
+            ServiceChannel channel,
+            Registry registry,
+            SyncPrecondition precondition,
+            Log log,
+            Consumer<RingId> onComplete) {
         this.sender = sender;
         this.channel = channel;
         this.registry = registry;
+        this.precondition = precondition;
         this.log = log;
         this.onComplete = onComplete;
     }
@@ -93,12 +103,22 @@ public final class SyncEngine {
         int[] numbers = services.stream().mapToInt(Entry::number).toArray();
         state = State.SERVICE_LIST_BUILD;
         debug("call init for locally known services");
-        multicast(new ServiceBuild(ringId, numbers).encode());
+        heldBack = new ServiceBuild(ringId, numbers).encode();
+        precondition.onRing(members.clone());
+        sendHeldBack();
         transitional = Arrays.stream(transitional).filter(this::isMember).toArray();
         for (Entry entry : List.copyOf(services)) {
             if (entry.participant != null) {
                 entry.participant.syncInit(transitional.clone(), members.clone(), ringId);
             }
+        }
+    }
+
+    private void sendHeldBack() {
+        byte[] build = heldBack;
+        if (build != null && precondition.isMet()) {
+            heldBack = null;
+            multicast(build);
         }
     }
 
@@ -115,6 +135,7 @@ public final class SyncEngine {
         state = State.BARRIER;
         ringId = RingId.NONE;
         unsent = null;
+        heldBack = null;
     }
 
     /** A message of the sync group. */
@@ -154,6 +175,7 @@ public final class SyncEngine {
         }
         if (markReceived(senderNodeId)) {
             debug("enter sync process");
+            precondition.onMetByAll();
             processCurrent();
         }
     }
@@ -186,6 +208,7 @@ public final class SyncEngine {
         if (unsent != null) {
             multicast(unsent);
         }
+        sendHeldBack();
         if (state != State.PROCESS || unsent != null || channel.isBacklogged()) {
             return;
         }

@@ -19,6 +19,7 @@ import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.framework.SyncParticipant;
+import org.quorate.services.framework.SyncPrecondition;
 import org.quorate.services.framework.SyncProgress;
 import org.quorate.services.framework.TrackFlags;
 import org.quorate.services.quorum.QuorumDecision;
@@ -55,10 +56,16 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private final TieDecision tie;
     private final Tally tally;
     private final QuorumDevice device;
+    private final QuorumLease lease;
+    private final LeaseWait leaseWait;
     private final List<Cmap.Tracking> cmapTrackings = new ArrayList<>();
     private final Timer lastManStandingTimer;
 
     private RingId ringId = RingId.NONE;
+    /** The partition that clients were last told of. While a ring is synchronised it is an earlier one. */
+    private int[] announcedMembers = {};
+
+    private RingId announcedRingId = RingId.NONE;
     private boolean inSync;
     /** This round's information has been sent. */
     private boolean syncSent;
@@ -89,6 +96,10 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         this.sender = new VoteSender(electorate, channel, this.log);
         this.device = new QuorumDevice(settings, electorate, sender, channel, cmap, timers, this.log);
         this.lastManStandingTimer = timers.create("last man standing window", this::onLastManStandingExpired);
+        this.lease = new QuorumLease(host.leases(), electorate, timers, channel, this.log, this::announceLeaseExpiry);
+        this.leaseWait = new LeaseWait(
+                host.leases(), timers, channel, () -> 2L * electorate.us.votes > electorate.us.expectedVotes);
+        tally.addCountListener(this::onCounted);
     }
 
     @Override
@@ -135,6 +146,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         cmapTrackings.forEach(Cmap.Tracking::stop);
         lastManStandingTimer.cancel();
         device.stop();
+        lease.stop();
         if (settings.allowDownscale) {
             electorate.us.set(NodeFlag.LEAVING, true);
             sender.nodeInfo();
@@ -213,6 +225,16 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private void onQuorumChanged() {
         if (!inSync) {
             announce();
+        }
+    }
+
+    /** Votes can change without a change of the verdict, and the lease depends on them. */
+    private void onCounted() {
+        if (!inSync && !lease.hasExpired()) {
+            lease.cover(tally.members(), tally.isQuorate());
+            if (lease.hasExpired()) {
+                announceLeaseExpiry();
+            }
         }
     }
 
@@ -429,12 +451,14 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             sender.deviceInfo();
             device.sendName();
             trackers.notifyNodeList(ringId, tally.members());
+            lease.renew();
         }
-        return device.isWaitingForPoll() ? SyncProgress.WAITING : SyncProgress.DONE;
+        return lease.awaitsGrants() || device.isWaitingForPoll() ? SyncProgress.WAITING : SyncProgress.DONE;
     }
 
     @Override
     public void syncActivate() {
+        lease.onNewRing();
         recalculate(false, false);
         announce();
         inSync = false;
@@ -446,15 +470,34 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private void announce() {
-        decision.onQuorum(tally.members().clone(), tally.isQuorate(), ringId);
+        lease.cover(tally.members(), tally.isQuorate());
+        announcedMembers = tally.members();
+        announcedRingId = ringId;
+        decision.onQuorum(announcedMembers.clone(), isQuorate(), ringId);
         trackers.notifyQuorum(quorumState());
+    }
+
+    /** This cannot wait for the end of a synchronisation, as other changes do. */
+    private void announceLeaseExpiry() {
+        decision.onQuorum(announcedMembers.clone(), false, announcedRingId);
+        trackers.notifyQuorum(quorumState());
+    }
+
+    /** The lease on which this node's quorum rests under {@code totem.silence_timeout}. */
+    public QuorumLease lease() {
+        return lease;
+    }
+
+    /** What a synchronisation waits for under {@code totem.silence_timeout}. It stays in force when this service is unloaded. */
+    public SyncPrecondition leaseWait() {
+        return leaseWait;
     }
 
     // --- client requests (§4.10)
     // ----------------------------------------------------------------------------------------
 
     public boolean isQuorate() {
-        return tally.isQuorate();
+        return tally.isQuorate() && !lease.hasExpired();
     }
 
     /** The quorum device, registered or not. */
@@ -490,7 +533,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     private int clientFlags(Voter node) {
         return bit(settings.twoNode, VotequorumInfo.TWO_NODE)
-                | bit(tally.isQuorate(), VotequorumInfo.QUORATE)
+                | bit(isQuorate(), VotequorumInfo.QUORATE)
                 | bit(settings.waitForAll, VotequorumInfo.WAIT_FOR_ALL)
                 | bit(settings.lastManStanding, VotequorumInfo.LAST_MAN_STANDING)
                 | bit(settings.tieBreaker.isOn(), VotequorumInfo.AUTO_TIE_BREAKER)
@@ -573,7 +616,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             NodeState state = us.has(NodeFlag.QDEVICE_ALIVE) ? NodeState.MEMBER : NodeState.DEAD;
             nodes.add(new QuorumState.Node(NodeInfo.DEVICE, state));
         }
-        return new QuorumState(tally.isQuorate(), nodes);
+        return new QuorumState(isQuorate(), nodes);
     }
 
     private static int bit(boolean on, int flag) {

@@ -5,10 +5,10 @@ import org.quorate.config.FailureDetection;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * Finds hosts that have answered no ping for {@code totem.silence_timeout} (docs/failures.md). An ICMP error counts for nothing here: a firewall
- * sends the same one for a process that is alive.
+ * Evicts a host from which nothing has come for {@code totem.silence_timeout}, as the program did that wrote recordings of layout 3. That is
+ * unsafe under one-way faults, so only the replay of such a recording does it. A running node uses {@link Leases}.
  */
-final class Departures {
+final class ReplayedSilenceEviction {
     private static final long NANOS_PER_MS = 1_000_000;
 
     /** So the next host is asked at every other tick. Its end would show only at the next heartbeat while the ring is idle. */
@@ -20,7 +20,7 @@ final class Departures {
     private final KnetListener above;
     private FailureDetection detection = FailureDetection.BY_TIMEOUTS;
 
-    Departures(Timers timers, HostTable hosts, Inquiries inquiries, KnetListener above) {
+    ReplayedSilenceEviction(Timers timers, HostTable hosts, Inquiries inquiries, KnetListener above) {
         this.timers = timers;
         this.hosts = hosts;
         this.inquiries = inquiries;
@@ -33,7 +33,7 @@ final class Departures {
 
     /** Whether it matters how long a host with a single link has not answered. */
     boolean countsSilence() {
-        return detection.silenceMs() > 0;
+        return detection.isOfLayout3() && detection.silenceMs() > 0;
     }
 
     /** Every 200 ms. */

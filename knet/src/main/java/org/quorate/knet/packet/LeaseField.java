@@ -1,0 +1,35 @@
+package org.quorate.knet.packet;
+
+/** What a {@link PingPacket} says about the leases of {@code totem.silence_timeout}. */
+public enum LeaseField {
+    /** The packet has corosync's layout. */
+    NONE(0),
+    /** The sender of the ping asks for a lease, and has not seen the receiver grant any yet. */
+    REQUEST(0xA1),
+    /** The sender of the ping asks for a lease, and gives up quorum without enough of them. */
+    RENEWAL(0xA2),
+    /** The sender of the pong grants leases. This one may have the length 0. */
+    GRANT(0xA3);
+
+    private static final LeaseField[] ALL = values();
+
+    final int code;
+
+    LeaseField(int code) {
+        this.code = code;
+    }
+
+    static LeaseField of(int code) {
+        for (LeaseField field : ALL) {
+            if (field.code == code) {
+                return field;
+            }
+        }
+        return NONE;
+    }
+
+    /** Whether it asks for a lease. */
+    public boolean isRequest() {
+        return this == REQUEST || this == RENEWAL;
+    }
+}
