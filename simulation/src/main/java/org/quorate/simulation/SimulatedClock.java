@@ -17,6 +17,10 @@ final class SimulatedClock {
         driftPpm = ppm;
     }
 
+    int driftPpm() {
+        return driftPpm;
+    }
+
     /** What this clock shows at a time of the run. */
     long local(long nowNanos) {
         long elapsed = nowNanos - changedAtNanos;

@@ -37,6 +37,8 @@ public final class SimulatedCluster {
     private long nowNanos;
     private long steps;
     private long stepsNow;
+    private long lastFaultNanos = -1;
+    private long previousFaultNanos = -1;
 
     SimulatedCluster(List<SimulatedHost> hosts, long recordingBytes, long seed, Observer observer) {
         this.seed = seed;
@@ -192,6 +194,7 @@ public final class SimulatedCluster {
 
     /** Applies a change to what the network does on every path of a link, or of all links. */
     public void setFaults(PathSelection paths, PathChange change) {
+        onFault();
         for (int from = 0; from < nodes.size(); from++) {
             for (int to = 0; to < nodes.size(); to++) {
                 for (int link = 0; from != to && link < LinkParameters.MAX_LINKS; link++) {
@@ -201,6 +204,29 @@ public final class SimulatedCluster {
                 }
             }
         }
+    }
+
+    /** What the network does to datagrams from one node to another on a link. */
+    public PathFaults path(int fromNodeId, int toNodeId, int link) {
+        return network.path(positionOf(fromNodeId), positionOf(toNodeId), link);
+    }
+
+    /** Something is done to the network or to a node, for better or worse. All that is done at one instant counts as one fault. */
+    void onFault() {
+        if (lastFaultNanos < nowNanos) {
+            previousFaultNanos = lastFaultNanos;
+            lastFaultNanos = nowNanos;
+        }
+    }
+
+    /** When the network was last changed, or a node was started, ended, paused or resumed; in ns of virtual time, -1 for never. */
+    public long lastFaultNanos() {
+        return lastFaultNanos;
+    }
+
+    /** As {@link #lastFaultNanos}, of the fault before the last. */
+    public long previousFaultNanos() {
+        return previousFaultNanos;
     }
 
     /** Which paths a change concerns: from, to, link. */
@@ -251,11 +277,13 @@ public final class SimulatedCluster {
 
     /** Sends what was captured a second time, in the same rhythm from now on, past all faults. */
     public void replay() {
+        onFault();
         network.replay(nowNanos);
     }
 
     /** Sets the MTU of one link's network, in bytes with IP header. */
     public void setMtu(int link, int bytes) {
+        onFault();
         network.setMtu(link, bytes);
     }
 
@@ -328,10 +356,12 @@ public final class SimulatedCluster {
         if (impostor != null) {
             impostor.leave();
         }
+        onFault();
         observer.onStart(node);
     }
 
     void onEnd(SimulatedNode node) {
+        onFault();
         observer.onGone(node);
     }
 

@@ -61,6 +61,9 @@ public final class SimulatedNode implements NodeOutputs {
     private int incarnation;
     private boolean isPaused;
     private boolean isWakeScheduled;
+    /** On the machine's clock. */
+    private long resumedNanos = -1;
+
     private long wakeNanos;
     private long wakeAtNanos;
     private long inputNanos;
@@ -90,8 +93,23 @@ public final class SimulatedNode implements NodeOutputs {
         return nodeId;
     }
 
+    /** The cluster that this machine is a part of. */
+    public SimulatedCluster cluster() {
+        return cluster;
+    }
+
+    /** How many µs a second the machine's clock is too fast; negative if it is too slow. */
+    public int driftPpm() {
+        return clock.driftPpm();
+    }
+
+    /** Whether the process has been resumed and has yet to run the timers that expired while it was paused. */
+    public boolean hasOverdueTimers() {
+        return node().nextDeadlineNanos() < now() && node().nextDeadlineNanos() <= resumedNanos;
+    }
+
     /** Of the process, or of the last one if none runs; before the first, what the file says. */
-    ClusterConfiguration configuration() {
+    public ClusterConfiguration configuration() {
         return running.cluster();
     }
 
@@ -290,12 +308,14 @@ public final class SimulatedNode implements NodeOutputs {
      */
     public void setAddressed(boolean addressed) {
         isAddressed = addressed;
+        cluster.onFault();
     }
 
     /** SIGTERM. */
     public void shutDown() {
         input(running -> {
             isStopping = true;
+            cluster.onFault();
             running.shutDown(now());
         });
     }
@@ -303,10 +323,15 @@ public final class SimulatedNode implements NodeOutputs {
     /** SIGSTOP: nothing is handled until {@link #resume}, datagrams wait in the socket buffer. */
     public void pause() {
         isPaused = true;
+        cluster.onFault();
     }
 
     /** SIGCONT. */
     public void resume() {
+        if (isPaused) {
+            resumedNanos = now();
+            cluster.onFault();
+        }
         isPaused = false;
         wake();
         drain();

@@ -2,6 +2,7 @@ package org.quorate.simulation.device;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,6 +45,9 @@ final class DeviceProcess implements DeviceHost, VotequorumListener {
     private final SimulatedNode node;
     private final boolean hasTwoServers;
     private @Nullable Timer heuristics;
+
+    /** Of the ring that the device was last told of, which is the one that it polls for. */
+    private List<Integer> ringMembers = List.of();
 
     DeviceProcess(QuorumDevices all, SimulatedNode node, long client) throws UnusableSetting {
         this.all = all;
@@ -112,7 +116,10 @@ final class DeviceProcess implements DeviceHost, VotequorumListener {
 
     @Override
     public void onNodeList(long context, RingId ringId, int[] members) {
-        actor.post(() -> device.onRing(ringId, IntStream.of(members).boxed().toList()));
+        actor.post(() -> {
+            ringMembers = IntStream.of(members).boxed().toList();
+            device.onRing(ringId, ringMembers);
+        });
     }
 
     @Override
@@ -136,7 +143,11 @@ final class DeviceProcess implements DeviceHost, VotequorumListener {
 
     @Override
     public void poll(boolean castsVote, RingId ring) {
-        ask(votes -> votes.device().poll(NAME, castsVote, ring));
+        ask(votes -> {
+            if (votes.device().poll(NAME, castsVote, ring) == StatusCode.OK && castsVote) {
+                all.exclusiveVote.onCast(node, ring, ringMembers);
+            }
+        });
     }
 
     @Override

@@ -28,6 +28,7 @@ import org.quorate.simulation.SimulatedNode;
 public final class QuorumDevices implements Observer {
     final SimulatedCluster cluster;
     final BiConsumer<Integer, String> notes;
+    final ExclusiveDeviceVote exclusiveVote = new ExclusiveDeviceVote();
 
     private final List<SimulatedServer> servers;
     private final Map<Integer, DeviceProcess> processes = new HashMap<>();
@@ -86,6 +87,15 @@ public final class QuorumDevices implements Observer {
             }
             process.actor.post(process::register);
         }
+    }
+
+    /**
+     * Looks whether two partitions have held the vote at once so far.
+     *
+     * @throws org.quorate.simulation.InvariantViolation if so
+     */
+    public void check() {
+        exclusiveVote.check();
     }
 
     // ---- faults

@@ -26,6 +26,9 @@ abstract class Invariant {
         violations.add(new InvariantViolation(getClass().getSimpleName(), text));
     }
 
+    /** Virtual time has passed; called whenever violations are asked for. */
+    void onTime() {}
+
     void onStart(Processor process) {}
 
     void onExit(Processor process, int status, String where) {}

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
+import org.quorate.config.cmap.Cmap;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.InvariantViolation;
@@ -48,6 +49,8 @@ public final class Invariants implements Observer {
             new FlowControlBounds(),
             new BufferBounds(),
             quorumSafety,
+            new NoSplitBrain(),
+            new MajorityKeepsQuorum(),
             new SynchronizedRing(),
             new CpgAgreement(),
             new SoundNodes());
@@ -73,10 +76,16 @@ public final class Invariants implements Observer {
      * @throws InvariantViolation the first one of the run
      */
     public void throwIfViolated() {
+        all.forEach(Invariant::onTime);
         InvariantViolation first = violations.first();
         if (first != null) {
             throw first;
         }
+    }
+
+    /** Whether this configuration guarantees a single quorate partition, as long as nobody lowers the expected votes. */
+    public static boolean guaranteesOneQuorum(Cmap map) {
+        return QuorumSafety.isPromisedBy(map);
     }
 
     /** An operator sets expected votes on a node: what that does is the operator's decision, until the node's ring changes. */

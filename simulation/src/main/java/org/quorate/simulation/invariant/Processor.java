@@ -9,6 +9,7 @@ import org.quorate.totem.ConfigurationChange;
 final class Processor {
     private final SimulatedNode node;
     private final int incarnation;
+    private int clusterVotes = -1;
     private @Nullable ConfigurationChange regular;
     private @Nullable ConfigurationChange transitional;
 
@@ -27,6 +28,16 @@ final class Processor {
 
     SimulatedNode node() {
         return node;
+    }
+
+    /** The configured votes of all nodes of the cluster. */
+    int clusterVotes() {
+        if (clusterVotes < 0) {
+            clusterVotes = node.cluster().nodes().stream()
+                    .mapToInt(SimulatedNode::configuredVotes)
+                    .sum();
+        }
+        return clusterVotes;
     }
 
     /** The last regular configuration; {@code null} before the first. */

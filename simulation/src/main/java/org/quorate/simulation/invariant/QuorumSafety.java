@@ -25,10 +25,9 @@ import org.quorate.services.votequorum.VotequorumInfo;
  *
  * <ul>
  *   <li>{@code two_node}: after a partition both nodes stay quorate and fencing decides;
- *   <li>{@code last_man_standing}: a component that lowered its expected votes may be quorate beside one that did not;
- *   <li>{@code allow_downscale}: likewise after an orderly leave;
- *   <li>{@code expected_votes} below the sum of the votes, and {@code auto_tie_breaker} with a list of nodes while
- *       {@code wait_for_all} is off: the operator says who is right;
+ *   <li>{@code last_man_standing}, {@code allow_downscale} and {@code expected_votes}, but only for a component whose quorum they have
+ *       lowered to half of the configured votes or less;
+ *   <li>{@code auto_tie_breaker} with a list of nodes while {@code wait_for_all} is off: the operator says who is right;
  *   <li>a quorum device with {@code handover: off}, with the algorithm {@code test}, or with {@code lms} and {@code wait_for_all};
  *   <li>no quorum provider: every node is always quorate;
  *   <li>an operator who lowers the expected votes by hand: the ring he does it in is not compared with others, the next ones are.
@@ -66,7 +65,7 @@ final class QuorumSafety extends Invariant {
         Component mine = new Component(changed.ringId(), new HashSet<>(changed.members()));
         quorate.put(process, mine);
         lastQuorate.put(process.nodeId(), mine);
-        if (!isPromised || setByHand.contains(mine.ring)) {
+        if (!isPromised || setByHand.contains(mine.ring) || isLoweredByOption(process)) {
             return;
         }
         List<Processor> others = new ArrayList<>(quorate.keySet());
@@ -76,6 +75,7 @@ final class QuorumSafety extends Invariant {
                     && !setByHand.contains(theirs.ring)
                     && theirs.members.stream().noneMatch(mine.members::contains)
                     && !hasBeenLeftBehind(other, theirs)
+                    && !isLoweredByOption(other)
                     && !awaitsDevice(other)) {
                 violated(process + " is quorate in " + mine.ring + " with " + mine.members + " while " + other
                         + " is quorate in " + theirs.ring + " with " + theirs.members);
@@ -109,15 +109,31 @@ final class QuorumSafety extends Invariant {
         quorate.remove(process);
     }
 
+    /** Whether the process has options that guarantee a single quorum, and a quorum that neither they nor an operator have lowered. */
+    static boolean isPromisedNow(Processor process) {
+        return isPromisedBy(process.node().cmap()) && !isLowered(process);
+    }
+
+    private static boolean isLoweredByOption(Processor process) {
+        Cmap map = process.node().cmap();
+        boolean canLower = isOn(map, "last_man_standing")
+                || isOn(map, "allow_downscale")
+                || map.getInteger("quorum.expected_votes", CmapType.U32, 0) != 0;
+        return canLower && isLowered(process);
+    }
+
+    private static boolean isLowered(Processor process) {
+        VotequorumInfo info = Objects.requireNonNull(
+                process.node().node().services().votequorum().getInfo(0));
+        return 2L * info.quorum() <= process.clusterVotes();
+    }
+
     static boolean isPromisedBy(Cmap map) {
         String tieBreakers = map.getString("quorum.auto_tie_breaker_node");
         boolean isList = tieBreakers != null && !List.of("lowest", "highest").contains(tieBreakers);
         return "corosync_votequorum".equals(map.getString("quorum.provider"))
                 && isPromisedByDevice(map)
                 && !isOn(map, "two_node")
-                && !isOn(map, "last_man_standing")
-                && !isOn(map, "allow_downscale")
-                && map.getInteger("quorum.expected_votes", CmapType.U32, 0) == 0
                 && !(isList && !isOn(map, "wait_for_all"));
     }
 

@@ -91,7 +91,7 @@ public final class RandomDeviceScenario {
             case 11 ->
                 add(new Action.OfNode(Action.NodeVerb.PAUSE, node), new Action.OfNode(Action.NodeVerb.RESUME, node));
             case 12 -> add(new Action.ClockDrift(node, random.nextInt(40_001) - 20_000));
-            default -> add(new Action.Partition(groups()));
+            default -> add(RandomScenario.oneWayNowAndThen(new Action.Partition(groups()), atMillis));
         }
     }
 

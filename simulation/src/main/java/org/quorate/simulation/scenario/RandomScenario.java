@@ -139,7 +139,20 @@ public final class RandomScenario {
                 default -> draw();
             };
         }
-        steps.add(new Step(atMillis * MS, action));
+        steps.add(new Step(atMillis * MS, oneWayNowAndThen(action, atMillis)));
+    }
+
+    /** In the place of a third of all partitions, one node cannot send or cannot receive. The time of the step, which is random, decides. */
+    static Action oneWayNowAndThen(Action action, long atMillis) {
+        if (!(action instanceof Action.Partition partition) || atMillis % 3 != 0) {
+            return action;
+        }
+        int node = partition.groups().getLast().getFirst();
+        return new Action.Cut(
+                true,
+                atMillis % 2 == 0
+                        ? new Paths(node, Paths.ANY, false, Paths.ANY)
+                        : new Paths(Paths.ANY, node, false, Paths.ANY));
     }
 
     /** What both kinds of profile share most: what makes rings end and begin. */

@@ -239,6 +239,9 @@ public final class ScenarioRun {
      * @throws AssertionError if not
      */
     public void check() {
+        if (devices != null) {
+            devices.check();
+        }
         invariants.throwIfViolated();
         history.checkEachStep();
         if (files != null) {

@@ -1,0 +1,62 @@
+package org.quorate.simulation.device;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
+import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.services.votequorum.VotequorumService;
+import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.invariant.Invariants;
+
+/**
+ * The lease of the device's vote (docs/qdevice.md): two partitions without a common node never hold the vote at once, whether it makes them quorate
+ * or not. A node holds it from a poll that casts it until the node withdraws it or installs another ring. A stopped node holds nothing, and the
+ * options that give up a single quorum are not checked.
+ */
+final class ExclusiveDeviceVote {
+    private record Holder(SimulatedNode node, int incarnation, RingId ring, List<Integer> members) {
+        boolean holds() {
+            if (!node.isRunning() || node.isPaused() || node.isStopping() || node.incarnation() != incarnation) {
+                return false;
+            }
+            VotequorumService votes = node.node().services().votequorum();
+            return votes.device().lastSyncRingId().equals(ring)
+                    && Objects.requireNonNull(votes.getInfo(0)).has(VotequorumInfo.QDEVICE_CAST_VOTE);
+        }
+
+        @Override
+        public String toString() {
+            return node + " in " + ring + " with " + members;
+        }
+    }
+
+    private final Map<Integer, Holder> holders = new TreeMap<>();
+    private @Nullable InvariantViolation first;
+
+    /** A node has accepted a poll that casts the vote for this ring. */
+    void onCast(SimulatedNode node, RingId ring, List<Integer> members) {
+        Holder mine = new Holder(node, node.incarnation(), ring, members);
+        holders.put(node.nodeId(), mine);
+        for (Holder other : holders.values()) {
+            if (first == null
+                    && Collections.disjoint(other.members, members)
+                    && other.holds()
+                    && Invariants.guaranteesOneQuorum(node.cmap())) {
+                first = new InvariantViolation(
+                        "ExclusiveDeviceVote", mine + " casts the device's vote while " + other + " holds it");
+            }
+        }
+    }
+
+    /** Throws the first violation, if there was one. Nothing is thrown into a node. */
+    void check() {
+        if (first != null) {
+            throw first;
+        }
+    }
+}

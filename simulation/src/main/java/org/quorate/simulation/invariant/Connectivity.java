@@ -1,0 +1,71 @@
+package org.quorate.simulation.invariant;
+
+import org.jspecify.annotations.Nullable;
+import org.quorate.config.LinkParameters;
+import org.quorate.simulation.PathFaults;
+import org.quorate.simulation.SimulatedCluster;
+import org.quorate.simulation.SimulatedNode;
+
+/** Questions about the faults that a cluster has at this moment. Each looks at all paths, so invariants ask them only when there is a suspicion. */
+final class Connectivity {
+    private Connectivity() {}
+
+    /** Whether each path either is cut or delivers every datagram in order, and no node is paused. */
+    static boolean isSteady(SimulatedCluster cluster) {
+        for (SimulatedNode from : cluster.nodes()) {
+            if (from.isPaused()) {
+                return false;
+            }
+            for (SimulatedNode to : cluster.nodes()) {
+                for (LinkParameters link : from.configuration().knet().links()) {
+                    PathFaults path = cluster.path(from.nodeId(), to.nodeId(), link.link());
+                    if (!path.cut() && !path.equals(PathFaults.NONE)) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return true;
+    }
+
+    /**
+     * The node that cannot send, cannot receive or both, if that is all that is wrong, and if it is the only fault since a time.
+     *
+     * @param sinceNanos virtual time at which all nodes were in one ring
+     * @return {@code null} if there is no such node
+     */
+    static @Nullable SimulatedNode onlyVictim(SimulatedCluster cluster, long sinceNanos) {
+        if (cluster.previousFaultNanos() >= sinceNanos
+                || cluster.lastFaultNanos() <= sinceNanos
+                || !isSteady(cluster)) {
+            return null;
+        }
+        return cluster.nodes().stream()
+                .filter(node -> isOnlyVictim(cluster, node))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isOnlyVictim(SimulatedCluster cluster, SimulatedNode victim) {
+        boolean isMute = true;
+        boolean isDeaf = true;
+        for (SimulatedNode from : cluster.nodes()) {
+            if (!from.isRunning() || from.isStopping() || !from.isAddressed()) {
+                return false;
+            }
+            for (SimulatedNode to : cluster.nodes()) {
+                for (LinkParameters link : from.configuration().knet().links()) {
+                    boolean passes = !cluster.path(from.nodeId(), to.nodeId(), link.link())
+                            .cut();
+                    if (from.equals(victim) != to.equals(victim)) {
+                        isMute &= !(passes && from.equals(victim));
+                        isDeaf &= !(passes && to.equals(victim));
+                    } else if (!passes) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return isMute || isDeaf;
+    }
+}

@@ -1,0 +1,187 @@
+package org.quorate.simulation.invariant;
+
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.HOLD_MS;
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.quorate.base.RingId;
+import org.quorate.config.TotemParameters;
+import org.quorate.engine.NodeEvent;
+import org.quorate.services.Services;
+import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.simulation.SimulatedCluster;
+import org.quorate.simulation.SimulatedNode;
+
+/**
+ * No two sides act at once (docs/failures.md), measured in virtual time. A node is <em>stale</em> while it reports quorum although another node
+ * reports quorum in a later ring without it.
+ *
+ * <ul>
+ *   <li>If all nodes have {@code silence_timeout} and the later ring has a majority by the votes of its nodes, no node is ever stale.
+ *   <li>If one node is cut off in either direction or in both, and nothing else is wrong, it is stale for at most the {@code hold} time of an
+ *       idle token and one {@code join} period. That is how far the token timeouts of two nodes can be apart, and it is what corosync does ({@code OneWayFaultsTest} of the
+ *       module {@code interop}).
+ *   <li>After any other faults it is stale for at most {@code token} and twice {@code consensus} from when they stop changing: corosync's
+ *       time to miss the token, to fail at one formation and to form a ring. While datagrams get lost corosync has no bound.
+ * </ul>
+ *
+ * <p>A stopped process reports nothing, so it is not stale before it continues. The options that give up a single quorum are those of {@link
+ * QuorumSafety}.
+ */
+final class NoSplitBrain extends Invariant {
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    /** The lease tolerates clock rates that differ by 6 %. */
+    private static final int MOST_DRIFT_PPM = 30_000;
+
+    /** What a quorate node reports, and since when. */
+    private static final class Report {
+        final Processor process;
+        final RingId ring;
+        final List<Integer> members;
+        final long sinceNanos;
+
+        /** Since when the node is stale; negative if it is not. */
+        long staleNanos = -1;
+
+        Report(Processor process, NodeEvent.QuorumChanged changed) {
+            this.process = process;
+            this.ring = changed.ringId();
+            this.members = changed.members();
+            this.sinceNanos = process.node().cluster().nowNanos();
+        }
+
+        boolean supersedes(Report other) {
+            return !members.contains(other.process.nodeId())
+                    && (!other.members.contains(process.nodeId())
+                            || Long.compareUnsigned(ring.seq(), other.ring.seq()) > 0);
+        }
+    }
+
+    private final Map<Processor, Report> reports = new LinkedHashMap<>();
+    private boolean hasConflict;
+
+    @Override
+    void onEvent(Processor process, NodeEvent event) {
+        if (!(event instanceof NodeEvent.QuorumChanged changed)) {
+            return;
+        }
+        if (changed.quorate() && QuorumSafety.isPromisedNow(process)) {
+            Report report = new Report(process, changed);
+            reports.put(process, report);
+            hasConflict |= reports.values().stream()
+                    .anyMatch(other ->
+                            !other.ring.equals(report.ring) && (report.supersedes(other) || other.supersedes(report)));
+            onTime();
+        } else {
+            reports.remove(process);
+        }
+    }
+
+    @Override
+    void onGone(Processor process) {
+        reports.remove(process);
+    }
+
+    @Override
+    void onTime() {
+        if (!hasConflict) {
+            return;
+        }
+        hasConflict = false;
+        for (Report old : reports.values()) {
+            boolean isStale = false;
+            for (Report later : reports.values()) {
+                if (later.supersedes(old)) {
+                    hasConflict = true;
+                    if (isReporting(old) && isReporting(later)) {
+                        isStale = true;
+                        judge(old, later);
+                    }
+                }
+            }
+            old.staleNanos = isStale ? old.staleNanos : -1;
+        }
+    }
+
+    private static boolean isReporting(Report report) {
+        SimulatedNode node = report.process.node();
+        return node.isRunning() && !node.isPaused() && !node.isStopping() && QuorumSafety.isPromisedNow(report.process);
+    }
+
+    private void judge(Report old, Report later) {
+        SimulatedNode node = old.process.node();
+        SimulatedCluster cluster = node.cluster();
+        long now = cluster.nowNanos();
+        old.staleNanos = old.staleNanos < 0 ? now : old.staleNanos;
+        if (hasLeases(cluster) && isMajority(later) && !node.hasOverdueTimers()) {
+            report(old, later, "although all nodes have silence_timeout");
+            return;
+        }
+        TotemParameters totem = node.configuration().totem();
+        long staleMs = (now - old.staleNanos) / NANOS_PER_MS;
+        long steadyMs = Math.min(staleMs, (now - cluster.lastFaultNanos()) / NANOS_PER_MS);
+        if (isWaitingForDevice(node)) {
+            return;
+        }
+        if (staleMs > mostAfterOneCutMs(node) + driftMs(cluster, totem)
+                && old.members.size() == cluster.nodes().size()
+                && node.equals(Connectivity.onlyVictim(cluster, old.sinceNanos))) {
+            report(old, later, "for " + staleMs + " ms after it alone was cut off");
+        } else if (steadyMs > totem.get(TOKEN_MS) + 2L * totem.get(CONSENSUS_MS) + driftMs(cluster, totem)
+                && Connectivity.isSteady(cluster)) {
+            report(old, later, "for " + steadyMs + " ms in a steady network");
+        }
+    }
+
+    /** With corosync's timing, a node that cannot send on links that are a few seconds old also waits for a commit token. */
+    private static long mostAfterOneCutMs(SimulatedNode node) {
+        TotemParameters totem = node.configuration().totem();
+        return node.configuration().knet().detection().fastRecovery()
+                ? totem.get(HOLD_MS) + totem.get(JOIN_MS)
+                : totem.get(TOKEN_MS) + 2L * totem.get(JOIN_MS);
+    }
+
+    private void report(Report old, Report later, String how) {
+        violated(old.process + " reports quorum in " + old.ring + " with " + old.members + " while " + later.process
+                + " does so in " + later.ring + " with " + later.members + ", " + how);
+    }
+
+    private static boolean hasLeases(SimulatedCluster cluster) {
+        return cluster.nodes().stream()
+                .allMatch(node -> node.configuration().knet().detection().silenceMs() > 0
+                        && Math.abs(node.driftPpm()) <= MOST_DRIFT_PPM);
+    }
+
+    private static boolean isMajority(Report report) {
+        SimulatedCluster cluster = report.process.node().cluster();
+        int votes = report.members.stream()
+                .mapToInt(id -> cluster.node(id).configuredVotes())
+                .sum();
+        return 2 * votes > info(report.process.node()).highestExpected();
+    }
+
+    /** As with corosync, the verdict on a new ring waits for the quorum device, for at most its {@code sync_timeout} (docs/qdevice.md). */
+    private static boolean isWaitingForDevice(SimulatedNode node) {
+        Services services = node.node().services();
+        return info(node).qdeviceVotes() > 0 && services.gate().isInSync();
+    }
+
+    private static VotequorumInfo info(SimulatedNode node) {
+        return Objects.requireNonNull(node.node().services().votequorum().getInfo(0));
+    }
+
+    /** How far the timeouts of the fastest and of the slowest clock can be apart. */
+    private static long driftMs(SimulatedCluster cluster, TotemParameters totem) {
+        long ppm = cluster.nodes().stream()
+                .mapToLong(node -> Math.abs(node.driftPpm()))
+                .max()
+                .orElse(0);
+        return 2 * ppm * (totem.get(TOKEN_MS) + 2L * totem.get(CONSENSUS_MS)) / 1_000_000;
+    }
+}

@@ -1,0 +1,270 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.engine.NodeEvent;
+import org.quorate.engine.QuorumView;
+import org.quorate.simulation.SimulatedCluster.PathSelection;
+import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.Liveness;
+
+/** One-way faults and {@code silence_timeout} (docs/failures.md). In every test the invariants check that no two sides report quorum at once. */
+class QuorumLeaseTest {
+    private static final long MS = 1_000_000;
+    private static final int TIMES = 6;
+    private static final String LEASE = "silence_timeout: 1200";
+
+    /** The documented bound for that value: 7 % and 0.8 s more. */
+    private static final long FAILOVER_MS = 2100;
+
+    /** Less than {@code token} and {@code consensus} take, whenever the last token came. */
+    private static final long TIMEOUTS_MS = 5500;
+
+    /** A ring of all nodes. */
+    private static final class Ring implements Observer {
+        final Invariants invariants = new Invariants();
+        final SimulatedCluster cluster;
+
+        /** The nodes that have reported no quorum since the ring was formed. */
+        final List<Integer> losers = new ArrayList<>();
+
+        Ring(ClusterPlan plan, int seed) {
+            cluster = plan.build(seed, new Observers(List.of(invariants, this)));
+            cluster.startAll();
+            awaitWhole();
+            cluster.runFor(3000 + seed * 137L);
+            losers.clear();
+        }
+
+        @Override
+        public void onEvent(SimulatedNode node, NodeEvent event) {
+            if (event instanceof NodeEvent.QuorumChanged changed && !changed.quorate()) {
+                losers.add(node.nodeId());
+            }
+        }
+
+        QuorumView view(int id) {
+            return cluster.node(id).node().quorumStatus();
+        }
+
+        void cut(PathSelection paths) {
+            cluster.setFaults(paths, faults -> faults.withCut(true));
+        }
+
+        /** Returns how long it took, in ms. */
+        long await(BooleanSupplier condition) {
+            long begin = cluster.nowNanos();
+            BooleanSupplier checked = () -> {
+                invariants.throwIfViolated();
+                return condition.getAsBoolean();
+            };
+            assertThat(cluster.runUntilEach(10, checked, 120_000)).isTrue();
+            return (cluster.nowNanos() - begin) / MS;
+        }
+
+        long awaitQuorumOf(int size, int id) {
+            return await(() -> view(id).quorate() && view(id).members().size() == size);
+        }
+
+        void awaitWhole() {
+            await(() -> Liveness.stragglers(cluster).isEmpty()
+                    && cluster.nodes().stream()
+                            .allMatch(node -> view(node.nodeId()).quorate()));
+        }
+
+        void run(long millis) {
+            long end = cluster.nowNanos() + millis * MS;
+            await(() -> cluster.nowNanos() >= end);
+        }
+
+        /** Changes the key in the running node, as a reload of a changed file does. */
+        void setSilence(int id, int millis) {
+            SimulatedNode node = cluster.node(id);
+            node.input(running -> running.setCmap(node.clockNanos(), "totem.silence_timeout", CmapValue.u32(millis)));
+            assertThat(node.node().configuration().knet().detection().silenceMs())
+                    .isEqualTo(millis);
+        }
+    }
+
+    private static void repeat(ClusterPlan plan, Consumer<Ring> story) {
+        IntStream.range(0, TIMES).forEach(seed -> story.accept(new Ring(plan, seed)));
+    }
+
+    private static PathSelection paths(String fault, int victim) {
+        return switch (fault) {
+            case "mute" -> (from, _, _) -> from == victim;
+            case "deaf" -> (_, to, _) -> to == victim;
+            default -> (from, to, _) -> from == victim || to == victim;
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mute, 3, 1", "mute, 3, 3", "deaf, 3, 1", "deaf, 3, 3", "cut, 3, 1", "deaf, 4, 3", "mute, 5, 3"})
+    void aNodeThatIsCutOffGivesUpQuorumBeforeItIsEvicted(String fault, int nodes, int victim) {
+        repeat(ClusterPlan.ofNodes(nodes).totem(LEASE), ring -> {
+            ring.cut(paths(fault, victim));
+            assertThat(ring.awaitQuorumOf(nodes - 1, 2)).isBetween(1200L, FAILOVER_MS);
+            assertThat(ring.view(victim).quorate()).isFalse();
+            ring.run(12_000);
+            assertThat(ring.losers).containsOnly(victim);
+            ring.cluster.heal();
+            ring.awaitWhole();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mute, 1, yes",
+        "mute, 3, yes",
+        "deaf, 1, yes",
+        "deaf, 3, yes",
+        "cut, 3, yes",
+        "mute, 3, no",
+        "deaf, 3, no"
+    })
+    void withoutLeasesTheTimeoutsDecide(String fault, int victim, String fastRecovery) {
+        repeat(ClusterPlan.ofNodes(3).totem("fast_recovery: " + fastRecovery), ring -> {
+            ring.cut(paths(fault, victim));
+            assertThat(ring.awaitQuorumOf(2, 2)).isGreaterThan(TIMEOUTS_MS);
+            ring.run(12_000);
+            assertThat(ring.losers).containsOnly(victim);
+        });
+    }
+
+    @Test
+    void aMinorityOfTwoGivesUpQuorumFirst() {
+        repeat(ClusterPlan.ofNodes(5).totem(LEASE), ring -> {
+            ring.cluster.partition(List.of(List.of(1, 2, 3), List.of(4, 5)));
+            assertThat(ring.awaitQuorumOf(3, 1)).isLessThanOrEqualTo(FAILOVER_MS);
+            assertThat(ring.losers).containsOnly(4, 5);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, 2", "3, 2, 1", "4, 1, 3", "4, 3, 4"})
+    void oneCutPathEvictsNobodyEarly(int nodes, int sender, int receiver) {
+        repeat(ClusterPlan.ofNodes(nodes).totem(LEASE), ring -> {
+            ring.cut((from, to, _) -> from == sender && to == receiver);
+            ring.run(TIMEOUTS_MS);
+            assertThat(ring.losers).isEmpty();
+            assertThat(ring.view(sender).members()).hasSize(nodes);
+            ring.run(30_000);
+        });
+    }
+
+    @Test
+    void aStoppedProcessReportsNoQuorumAsSoonAsItContinues() {
+        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+            ring.cluster.node(3).pause();
+            assertThat(ring.awaitQuorumOf(2, 1)).isLessThanOrEqualTo(FAILOVER_MS);
+            ring.cluster.node(3).resume();
+            assertThat(ring.view(3).quorate()).isFalse();
+            ring.awaitWhole();
+            assertThat(ring.losers).containsOnly(3);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mute", "deaf", "cut"})
+    void aFaultThatIsShorterThanTheTimeoutChangesNothing(String fault) {
+        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+            QuorumView before = ring.view(3);
+            ring.cut(paths(fault, 3));
+            ring.run(1050);
+            ring.cluster.heal();
+            ring.run(10_000);
+            assertThat(ring.losers).isEmpty();
+            assertThat(ring.view(3).ringId()).isEqualTo(before.ringId());
+        });
+    }
+
+    @Test
+    void nodesThatWereAllStoppedComeTogetherAgain() {
+        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+            ring.cluster.nodes().forEach(SimulatedNode::pause);
+            ring.run(2500);
+            ring.cluster.nodes().forEach(SimulatedNode::resume);
+            assertThat(ring.losers).contains(1, 2, 3);
+            assertThat(ring.awaitQuorumOf(3, 1)).isLessThan(1000);
+        });
+    }
+
+    @Test
+    void aSlowClockGivesUpInTime() {
+        repeat(ClusterPlan.ofNodes(3).totem("silence_timeout: 6000"), ring -> {
+            ring.cluster.nodes().forEach(node -> node.driftClock(node.nodeId() == 3 ? -29_000 : 29_000));
+            ring.cut(paths("cut", 3));
+            ring.awaitQuorumOf(2, 1);
+            assertThat(ring.losers).containsOnly(3);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 500", "1, 4000", "3, 500", "3, 4000", "3, 0"})
+    void nodesMayHaveDifferentValues(int changed, int millis) {
+        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+            ring.setSilence(changed, millis);
+            ring.run(300);
+            ring.cut(paths("mute", 3));
+            assertThat(ring.awaitQuorumOf(2, 2)).isLessThan(TIMEOUTS_MS);
+            assertThat(ring.losers).containsOnly(3);
+        });
+    }
+
+    /** Such a node answers pings as corosync does. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void oneNodeWithoutLeasesLeavesEvictionToTheTimeouts(int without) {
+        repeat(ClusterPlan.ofNodes(3), ring -> {
+            IntStream.of(1, 2, 3).filter(id -> id != without).forEach(id -> ring.setSilence(id, 1200));
+            ring.run(2000);
+            ring.cut(paths("mute", 3));
+            assertThat(ring.awaitQuorumOf(2, 2)).isGreaterThan(TIMEOUTS_MS);
+        });
+    }
+
+    @Test
+    void twoNodesLeaveEvictionToTheTimeouts() {
+        repeat(ClusterPlan.ofNodes(2).quorum("two_node: 1").totem(LEASE), ring -> {
+            ring.cut(paths("mute", 2));
+            assertThat(ring.awaitQuorumOf(1, 1)).isGreaterThan(TIMEOUTS_MS);
+            assertThat(ring.losers).isEmpty();
+        });
+    }
+
+    @Test
+    void nobodyWaitsForTheLeaseOfANodeThatHasLeft() {
+        repeat(ClusterPlan.ofNodes(3).totem("silence_timeout: 5000"), ring -> {
+            ring.cluster.runFor(6000);
+            ring.cluster.node(3).shutDown();
+            assertThat(ring.awaitQuorumOf(2, 1)).isLessThan(500);
+        });
+    }
+
+    /** Node 3 holds a lease of the earlier process of node 2 alone, and the new process knows nothing of it. */
+    @Test
+    void aRestartedNodeHonorsTheLeasesOfItsEarlierProcess() {
+        repeat(ClusterPlan.ofNodes(3).totem("silence_timeout: 5000"), ring -> {
+            ring.cluster.node(1).shutDown();
+            ring.await(() ->
+                    !ring.cluster.node(1).isRunning() && ring.view(3).members().size() == 2);
+            ring.run(6000);
+            ring.cut(paths("cut", 3));
+            ring.cluster.node(2).crash();
+            ring.cluster.node(1).start();
+            ring.cluster.node(2).start();
+            assertThat(ring.awaitQuorumOf(2, 2)).isGreaterThan(5000);
+            assertThat(ring.view(3).quorate()).isFalse();
+        });
+    }
+}
