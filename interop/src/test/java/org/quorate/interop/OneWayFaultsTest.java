@@ -1,0 +1,228 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.interop.Kind.QUORATE;
+import static org.quorate.interop.Kind.REAL;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * One of three nodes is cut off in one direction or in both, at default timeouts. A client of libquorum on each node notes when it is told what.
+ * The <em>overlap</em> is the time from the majority's new quorum to the victim's loss of quorum; it is negative if the victim was first.
+ */
+class OneWayFaultsTest extends InteropTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final RingSettings TIMEOUTS = RingSettings.defaults().withCrypto("nss", "aes256", "sha256");
+    private static final RingSettings LEASES = TIMEOUTS.with("silence_timeout", "2000");
+
+    /** The time for which an idle ring of three holds its token. The token timeouts of two nodes can be so far apart, with corosync too. */
+    private static final long HOLD_MS = 685;
+
+    /** What a busy machine may add between a daemon's decision and the note of its client. The faults that this test is for last 5 s or more. */
+    private static final long SCHEDULING_MS = 500;
+
+    enum Fault {
+        DROP,
+        REJECT,
+        /** The datagrams of the victim get lost on their way. */
+        CANNOT_SEND,
+        /** The victim's own firewall drops them, so its kernel reports errors. */
+        SEND_FAILS,
+        CANNOT_RECEIVE
+    }
+
+    private record Notice(long millis, boolean isQuorate, int members) {}
+
+    private record Outcome(long failoverMs, long overlapMs) {}
+
+    @Test
+    void aMuteOrDeafNodeGivesUpQuorumBeforeItIsEvicted() {
+        try (Ring ring = new Ring("one-way-lease", LEASES, QUORATE, QUORATE, QUORATE)) {
+            assertThat(ring.cutOff(3, Fault.CANNOT_SEND, Duration.ZERO).overlapMs())
+                    .isLessThan(SCHEDULING_MS);
+            assertThat(ring.cutOff(1, Fault.CANNOT_RECEIVE, Duration.ZERO).overlapMs())
+                    .isLessThan(SCHEDULING_MS);
+            assertThat(ring.cluster.node(3).log().linesWith("The quorum lease has expired"))
+                    .isNotEmpty();
+        }
+    }
+
+    /** corosync grants and holds no lease, so nobody in its ring is evicted early. */
+    @Test
+    @Tag("soak")
+    void aRingWithCorosyncGoesByTheTimeouts() {
+        try (Ring ring = new Ring("one-way-mixed", LEASES, QUORATE, QUORATE, REAL)) {
+            for (int victim : List.of(3, 1)) {
+                Outcome outcome = ring.cutOff(victim, Fault.CANNOT_SEND, Duration.ZERO);
+                note("beside corosync, node " + victim + " cannot send: " + outcome);
+                assertThat(outcome.overlapMs()).isLessThan(HOLD_MS + SCHEDULING_MS);
+            }
+            assertThat(ring.cluster.node(2).log().linesWith("totem.silence_timeout"))
+                    .isEmpty();
+        }
+    }
+
+    /** {@code -Dinterop.cuts=N} cuts so often with each fault and each kind of cluster; one cut takes about 20 s. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("soak")
+    void twoSidesAreQuorateTogetherNoLongerThanWithCorosync(Fault fault) {
+        long corosync = longestOverlapMs("corosync", TIMEOUTS, REAL, fault);
+        long timeouts = longestOverlapMs("timeouts", TIMEOUTS, QUORATE, fault);
+        long leases = longestOverlapMs("leases", LEASES, QUORATE, fault);
+
+        // Whether a cut costs the time of holding depends on where the token is, so a few cuts of corosync may not show
+        // it.
+        assertThat(timeouts).isLessThan(Math.max(corosync, HOLD_MS) + SCHEDULING_MS);
+        assertThat(leases).isLessThanOrEqualTo(Math.max(corosync, 0));
+    }
+
+    private static long longestOverlapMs(String name, RingSettings settings, Kind kind, Fault fault) {
+        List<Outcome> outcomes = new ArrayList<>();
+        try (Ring ring = new Ring("one-way-" + name + "-" + fault, settings, kind, kind, kind)) {
+            for (int cut = 0; cut < Integer.getInteger("interop.cuts", 3); cut++) {
+                // The victim's timeouts run out in this time, and might still unsettle the majority.
+                outcomes.add(ring.cutOff(3 - cut % 3, fault, Duration.ofSeconds(7)));
+            }
+        }
+        note("%s, %s: overlap %s ms, new quorum after %s ms"
+                .formatted(
+                        fault,
+                        name,
+                        outcomes.stream().map(Outcome::overlapMs).toList(),
+                        outcomes.stream().map(Outcome::failoverMs).toList()));
+        return outcomes.stream().mapToLong(Outcome::overlapMs).max().orElseThrow();
+    }
+
+    /** Three nodes with a client each. */
+    private static final class Ring implements AutoCloseable {
+        final Cluster cluster;
+        private final List<HistoryClient> clients = new ArrayList<>();
+
+        /** Those of node 1 first. */
+        private final List<List<Notice>> notices = new ArrayList<>();
+
+        Ring(String name, RingSettings settings, Kind... kinds) {
+            cluster = Cluster.of(name, settings, kinds);
+            try {
+                cluster.form();
+                cluster.nodes().forEach(this::watch);
+            } catch (RuntimeException | Error e) {
+                close();
+                throw e;
+            }
+        }
+
+        private void watch(ClusterNode node) {
+            List<Notice> own = new CopyOnWriteArrayList<>();
+            notices.add(own);
+            clients.add(node.openHistory(line -> {
+                // For example "quorum yes 1.21 members 1 2 3".
+                String[] words = line.split(" ", -1);
+                if (words[0].equals("quorum")) {
+                    own.add(new Notice(millis(), words[1].equals("yes"), words.length - 4));
+                }
+            }));
+            // The client begins to track quorum with its first phase.
+            clients.getLast().tell("phase 0");
+        }
+
+        /** Fails if a node of the majority is told that it has no quorum, up to {@code watched} after both sides have settled. */
+        Outcome cutOff(int victim, Fault fault, Duration watched) {
+            Deadline.in(LIMIT)
+                    .await(
+                            "quorum of all on all nodes",
+                            () -> notices.stream()
+                                    .allMatch(own -> !own.isEmpty()
+                                            && own.getLast().isQuorate()
+                                            && own.getLast().members() == 3),
+                            cluster::describe);
+            // The cut is to come at any point of the token's round and of the heartbeats.
+            Deadline.in(Duration.ofMillis(1500 + ThreadLocalRandom.current().nextInt(1000)))
+                    .elapse();
+            List<Integer> majority =
+                    IntStream.of(1, 2, 3).filter(id -> id != victim).boxed().toList();
+            notices.forEach(List::clear);
+            inject(fault, victim, majority);
+            long cutMillis = millis();
+            Deadline.in(LIMIT)
+                    .await(
+                            "a verdict on each side",
+                            () -> !losses(victim).isEmpty()
+                                    && majority.stream()
+                                            .noneMatch(id -> newQuorums(id).isEmpty()),
+                            cluster::describe);
+            Deadline.in(watched).elapse();
+
+            majority.forEach(id -> assertThat(losses(id))
+                    .as("losses of quorum on the healthy node %d, %s of node %d", id, fault, victim)
+                    .isEmpty());
+            assertThat(notices.get(victim - 1).getLast().isQuorate()).isFalse();
+            long quorumMillis = majority.stream()
+                    .mapToLong(id -> newQuorums(id).getFirst().millis())
+                    .min()
+                    .orElseThrow();
+            Outcome outcome = new Outcome(
+                    quorumMillis - cutMillis, losses(victim).getFirst().millis() - quorumMillis);
+            if (fault == Fault.SEND_FAILS) {
+                nft(victim, "delete table inet mute");
+            }
+            cluster.healAndAwaitRingOfAll(LIMIT);
+            return outcome;
+        }
+
+        private List<Notice> losses(int id) {
+            return notices.get(id - 1).stream()
+                    .filter(notice -> !notice.isQuorate())
+                    .toList();
+        }
+
+        private List<Notice> newQuorums(int id) {
+            return notices.get(id - 1).stream()
+                    .filter(notice -> notice.isQuorate() && notice.members() == 2)
+                    .toList();
+        }
+
+        /** Where it can, a fault is one rule on one node, so that all paths fail at the same moment. */
+        private void inject(Fault fault, int victim, List<Integer> majority) {
+            switch (fault) {
+                case DROP -> cluster.faults().partition(List.of(List.of(victim), majority));
+                case REJECT -> cluster.faults().refuseLink(victim, 0);
+                case CANNOT_SEND ->
+                    majority.forEach(id -> cluster.node(id)
+                            .namespace()
+                            .filterInput(List.of("ip saddr " + Namespace.address(victim, 0) + " drop")));
+                case SEND_FAILS ->
+                    nft(
+                            victim,
+                            "add table inet mute; add chain inet mute output { type filter hook output priority 0; };"
+                                    + " add rule inet mute output oifname eth0 meta l4proto udp drop");
+                case CANNOT_RECEIVE ->
+                    cluster.node(victim).namespace().filterInput(List.of("iifname \"eth0\" meta l4proto udp drop"));
+            }
+        }
+
+        private void nft(int id, String commands) {
+            cluster.node(id).namespace().command("nft", commands).output();
+        }
+
+        private static long millis() {
+            return System.nanoTime() / 1_000_000;
+        }
+
+        @Override
+        public void close() {
+            clients.forEach(HistoryClient::close);
+            cluster.close();
+        }
+    }
+}
