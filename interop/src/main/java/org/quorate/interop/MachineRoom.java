@@ -24,9 +24,7 @@ final class MachineRoom implements AutoCloseable {
     MachineRoom(int count) throws IOException {
         Path image = Path.of(script("src/main/sh/make-image").strip());
         directory = Files.createTempDirectory(image.getParent(), "room");
-        Files.copy(
-                debianPackage(),
-                Files.createDirectory(directory.resolve("media")).resolve("quorate.deb"));
+        Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
         for (int number = 1; number <= count; number++) {
             machines.add(new BootedMachine(image, directory.resolve("m" + number), network.addNamespace(number)));
             machines.getLast().powerOn();
@@ -55,6 +53,11 @@ final class MachineRoom implements AutoCloseable {
             throw new IllegalStateException(words[0] + " has failed: " + outcome.stderr());
         }
         return outcome.stdout();
+    }
+
+    /** The directory that every machine sees, read-only, as {@code /media}. */
+    Path media() {
+        return directory.resolve("media");
     }
 
     /** From 1. */

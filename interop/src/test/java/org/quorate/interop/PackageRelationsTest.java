@@ -1,0 +1,102 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** What apt and dpkg do with the package: the first machine is a Proxmox VE node made of stand-ins, the others have plain Debian. */
+class PackageRelationsTest extends MachineStory {
+    private static final String STAND_INS = ". /media/stand-ins.sh; ";
+    private static final String APT = "yes | apt install /media/quorate.deb";
+    private static final String APT_GET = "apt-get -y install /media/quorate.deb";
+    private static final String DPKG = "dpkg -i /media/quorate.deb";
+    private static final String EXPLANATION = "(?i)quorate-would-break-proxmox-ve\\W+install-it-on-plain-debian";
+    private static final String PACKAGES =
+            "dpkg-query -W -f '${Package} ${Version} ${Status}\\n' | grep -v not-installed";
+
+    /** A service that has been restarted has another invocation id. */
+    private static final String SERVICES =
+            "systemctl show -p Id,ActiveState,InvocationID corosync corosync-qdevice pve-cluster pve-ha-lrm pveproxy";
+
+    @BeforeAll
+    void provideStandIns() throws IOException {
+        Files.copy(
+                Path.of("src/test/resources/packaging/stand-ins.sh"),
+                room.media().resolve("stand-ins.sh"));
+    }
+
+    @Test
+    @Order(1)
+    void dpkgRefusesOnProxmoxWhateverBuildOfCorosyncItHas() {
+        one.output(STAND_INS + "install_proxmox");
+        for (String line : List.of(APT, APT_GET, DPKG)) {
+            assertThat(refusedWithoutAChange(line)).contains("conflicting packages - not installing quorate");
+        }
+    }
+
+    @Test
+    @Order(2)
+    void aptRefusesOnProxmoxBeforeItInstallsADependency() {
+        one.output("dpkg --remove libnss3-tools");
+        for (String build : List.of("3.1.7-pve3", "3.1.9-pve1", "3.1.10-pve2~bpo12+1", "3.1.10-pve3")) {
+            one.output(STAND_INS + "install_proxmox_library " + build);
+            assertThat(refusedWithoutAChange(APT_GET)).contains("unmet dependencies");
+        }
+        assertThat(refusedWithoutAChange(APT)).contains("unmet dependencies");
+        assertThat(refusedWithoutAChange(DPKG)).contains("conflicting packages - not installing quorate");
+    }
+
+    /** dpkg stops corosync for a moment here, which is why the preinst cannot be the only guard. */
+    @Test
+    @Order(3)
+    void thePreinstRefusesWhenDpkgIsForced() {
+        String before = one.output(PACKAGES + " | cut -d ' ' -f 1,2,5");
+        assertThat(refused(one, "dpkg --force-conflicts --force-overwrite -i /media/quorate.deb"))
+                .contains("cannot be installed on Proxmox VE", "install Quorate on a machine with plain Debian");
+        assertThat(one.output(PACKAGES + " | cut -d ' ' -f 1,2,5")).isEqualTo(before);
+        assertThat(one.output("cat /usr/bin/pmxcfs /usr/bin/pvecm /usr/sbin/corosync"))
+                .isEqualTo("# pve-cluster\n# libpve-cluster-api-perl\n# corosync\n");
+        assertThat(one.output(SERVICES)).doesNotContainPattern("ActiveState=(?!active)");
+    }
+
+    @Test
+    @Order(4)
+    void itReplacesDebiansCorosyncAndAnEarlierRelease() {
+        MachineRoom.inParallel(List.of(two, three), machine -> {
+            machine.output(
+                    machine.equals(two)
+                            ? STAND_INS + "apt-get -y install corosync corosync-qdevice; install_notifyd_of_debian_13"
+                            : STAND_INS + "install_earlier_quorate");
+            machine.output(APT_GET + " && apt-get check");
+            assertThat(machine.output("dpkg --audit; dpkg --verify quorate")).isEmpty();
+            assertThat(machine.output("corosync -v")).contains("Quorate");
+            assertThat(machine.output(PACKAGES))
+                    .containsPattern("(?m)^quorate \\S+ install ok installed$")
+                    .doesNotContainPattern("(?m)^corosync\\S* .* installed$");
+            assertThat(machine.output("dpkg-query -W -f '${Provides} ${Replaces}' quorate"))
+                    .contains("corosync")
+                    .doesNotContain("pve");
+            assertThat(machine.output("apt-get --simulate install corosync")).contains("Remv quorate");
+        });
+    }
+
+    /** Returns what the line printed. It must fail with the explanation, and leave all packages, files and services as they were. */
+    private String refusedWithoutAChange(String line) {
+        String before = one.output("touch /root/before; " + PACKAGES + "; " + SERVICES);
+        assertThat(before).contains("proxmox-ve").doesNotContainPattern("ActiveState=(?!active)");
+        String printed = refused(one, line);
+        assertThat(one.output(PACKAGES + "; " + SERVICES)).as(printed).isEqualTo(before);
+        // A file that is deleted or renamed changes its directory.
+        assertThat(one.output("find /etc /usr -cnewer /root/before"))
+                .as(printed)
+                .isEmpty();
+        assertThat(printed).containsPattern(EXPLANATION);
+        return printed;
+    }
+}
