@@ -248,6 +248,7 @@ final class OrderSoak implements AutoCloseable {
     private RunHistory history() {
         return new RunHistory(
                 ring,
+                cluster.realNodes().map(ClusterNode::id).collect(Collectors.toSet()),
                 VotingRules.majorityOf(cluster.nodes().size()),
                 steps,
                 clients.stream().map(StageClient::history).toList());

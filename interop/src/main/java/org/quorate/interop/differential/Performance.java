@@ -49,6 +49,7 @@ final class Performance {
             }
             return new RunHistory(
                     stage.name(),
+                    stage.corosyncNodes(),
                     script.rules(),
                     script.steps(),
                     performance.clients.stream().map(StageClient::history).toList());

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.quorate.interop.Cluster;
 import org.quorate.interop.ClusterNode;
 import org.quorate.interop.Faults;
@@ -56,6 +57,11 @@ final class RealStage implements Stage {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public Set<Integer> corosyncNodes() {
+        return cluster.realNodes().map(ClusterNode::id).collect(Collectors.toSet());
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.quorate.interop.differential;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.quorate.interop.differential.checker.ClientName;
@@ -36,6 +37,11 @@ final class SimulatedStage implements Stage {
     @Override
     public String name() {
         return "simulation";
+    }
+
+    @Override
+    public Set<Integer> corosyncNodes() {
+        return Set.of();
     }
 
     @Override

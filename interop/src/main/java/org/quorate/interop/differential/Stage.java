@@ -1,5 +1,6 @@
 package org.quorate.interop.differential;
 
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.quorate.interop.differential.checker.ClientName;
 import org.quorate.simulation.scenario.Action;
@@ -8,6 +9,9 @@ import org.quorate.simulation.scenario.Action;
 interface Stage extends AutoCloseable {
     /** What runs here, for findings. */
     String name();
+
+    /** The nodes that run corosync and not Quorate. */
+    Set<Integer> corosyncNodes();
 
     void startAll();
 

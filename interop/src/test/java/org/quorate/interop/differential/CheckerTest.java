@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -43,6 +44,7 @@ class CheckerTest {
     private static RunHistory with(RunHistory run, ClientName victim, Forgery forgery) {
         return new RunHistory(
                 run.ring(),
+                run.corosyncNodes(),
                 run.rules(),
                 run.steps(),
                 run.clients().stream()
@@ -286,6 +288,7 @@ class CheckerTest {
     private static final String LONG = "message 1/11 long 99 0a\n";
     private static final String SHORT = "message 1/11 short 9 0b\n";
     private static final String LATE = "message 1/11 late 9 0c\n";
+    private static final String GROUP = "group members 1/11 2/22 left joined\n";
     private static final String ALONE = "ring 1.5 members 1\n";
     private static final String ELSEWHERE = "ring 2.5 members 2\n";
     private static final String TOGETHER = "ring 1.5 members 1 2\n";
@@ -314,24 +317,39 @@ class CheckerTest {
     @MethodSource("receivers")
     void onlyWhoIsNewToTheSenderMayLackWhatWasUnderWay(
             String what, String sendersRing, String receiversRing, String delivered, List<String> wrong) {
+        assertThat(wrongAtReceiver(Set.of(1, 2), sendersRing, receiversRing, delivered))
+                .as(what)
+                .isEqualTo(wrong);
+    }
+
+    @Test
+    void aClientOfQuorateMayLackOnlyTheMessageThatWasHalfSent() {
+        assertThat(wrongAtReceiver(Set.of(1), ALONE, ELSEWHERE, SHORT + LATE)).isEmpty();
+        assertThat(wrongAtReceiver(Set.of(1), ALONE, ELSEWHERE, LATE)).containsExactly("DeliveredTogether");
+    }
+
+    private static List<String> wrongAtReceiver(
+            Set<Integer> corosyncNodes, String sendersRing, String receiversRing, String delivered) {
         String sent = "sent long 99 0a\nsent short 9 0b\n" + NEXT + LONG + SHORT + "sent late 9 0c\n" + LATE;
         RunHistory run = new RunHistory(
-                what,
+                "a ring",
+                corosyncNodes,
                 VotingRules.majorityOf(2),
                 List.of("start"),
                 List.of(
                         new ClientHistory(new ClientName(1, 1, 1), 11, lines(sendersRing + sent)),
                         new ClientHistory(new ClientName(2, 1, 1), 22, lines(receiversRing + NEXT + delivered))));
-        assertThat(properties(Checker.check(run))).isEqualTo(wrong);
+        return properties(Checker.check(run));
     }
 
     /** Two clients that got "both" and "mine" or "yours" in one ring, then were told of another. */
-    private static RunHistory parting(String nextRing) {
-        String start = "ring 1.5 members 1 2\n";
-        String end = "ring " + nextRing + " members 1 2\n";
+    private static RunHistory parting(Set<Integer> corosyncNodes, String told, String nextRing) {
+        String start = GROUP + "ring 1.5 members 1 2\n";
+        String end = told + "ring " + nextRing + " members 1 2\n";
         String both = "message 1/11 both 9 0a\n";
         return new RunHistory(
                 "a ring",
+                corosyncNodes,
                 VotingRules.majorityOf(2),
                 List.of("start"),
                 List.of(
@@ -349,8 +367,29 @@ class CheckerTest {
     /** A step of the sequence is four: in the first case there was nothing in between. */
     @Test
     void whereClientsMayHaveBeenApartTheirLastMessagesMayDiffer() {
-        assertThat(properties(Checker.check(parting("1.9")))).containsExactly("DeliveredTogether");
-        assertThat(Checker.check(parting("1.13"))).isEmpty();
+        assertThat(properties(Checker.check(parting(Set.of(1, 2), "", "1.9")))).containsExactly("DeliveredTogether");
+        assertThat(Checker.check(parting(Set.of(1, 2), "", "1.13"))).isEmpty();
+    }
+
+    @Test
+    void clientsOfQuorateMayDifferOnlyIfTheyAreToldThatTheyWereApart() {
+        assertThat(properties(Checker.check(parting(Set.of(), "", "1.13")))).containsExactly("DeliveredTogether");
+        String leftAndCameBack = "group members 1/11 2/22 left 1/11/3 2/22/3 joined 1/11/4 2/22/4\n";
+        assertThat(Checker.check(parting(Set.of(), leftAndCameBack, "1.13"))).isEmpty();
+    }
+
+    @Test
+    void onlyAClientOfCorosyncMayHaveAGapAcrossARingThatItWasNotToldOf() {
+        String start = GROUP + TOGETHER;
+        String next = "ring 1.13 members 1 2\n";
+        String sent = "sent long 99 0a\nsent short 9 0b\nsent late 9 0c\n";
+        List<ClientHistory> clients = List.of(
+                new ClientHistory(new ClientName(1, 1, 1), 11, lines(start + sent + LONG + SHORT + next + LATE)),
+                new ClientHistory(new ClientName(2, 1, 1), 22, lines(start + LONG + next + LATE)));
+        Function<Set<Integer>, List<String>> wrong = corosyncNodes -> properties(Checker.check(
+                new RunHistory("a ring", corosyncNodes, VotingRules.majorityOf(2), List.of("start"), clients)));
+        assertThat(wrong.apply(Set.of(2))).isEmpty();
+        assertThat(wrong.apply(Set.of(1))).containsExactly("NoGaps");
     }
 
     private static List<Observation> lines(String text) {

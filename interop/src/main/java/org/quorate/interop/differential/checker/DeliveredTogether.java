@@ -23,28 +23,36 @@ final class DeliveredTogether implements Property {
     private record Stretch(String ring, String next, Set<Observation.Member> group) {}
 
     /** @param known nodes that the client had heard of in this ring before */
-    private record Seen(ClientHistory client, Set<Integer> known, List<String> ids) {}
+    private record Seen(ClientHistory client, boolean isOnCorosync, Set<Integer> known, List<String> ids) {}
 
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
-        Transmissions transmissions = new Transmissions(run, new RingPaths(run));
+        RingPaths paths = new RingPaths(run);
+        Transmissions transmissions = new Transmissions(run, paths);
         Map<Stretch, List<Seen>> all = new LinkedHashMap<>();
         for (ClientHistory client : run.clients()) {
-            new Reading(client, transmissions, all).read();
+            new Reading(client, run.isOnCorosync(client), transmissions, all).read();
         }
         all.forEach((stretch, seen) -> {
             for (int i = 1; i < seen.size(); i++) {
-                compare(transmissions, stretch, seen.subList(0, i), seen.get(i), wrong);
+                compare(paths, transmissions, stretch, seen.subList(0, i), seen.get(i), wrong);
             }
         });
     }
 
     private static void compare(
-            Transmissions transmissions, Stretch stretch, List<Seen> others, Seen seen, Consumer<String> wrong) {
-        boolean isDirect = stretch.next.equals(END) || RingPaths.isDirect(stretch.ring, stretch.next);
+            RingPaths paths,
+            Transmissions transmissions,
+            Stretch stretch,
+            List<Seen> others,
+            Seen seen,
+            Consumer<String> wrong) {
         for (Seen other : others) {
+            boolean leavesTogether = stretch.next.equals(END)
+                    || (paths.stayedWith(seen.client, other.client.name().node(), stretch.ring, stretch.next)
+                            && paths.stayedWith(other.client, seen.client.name().node(), stretch.ring, stretch.next));
             Optional<String> difference =
-                    new Comparing(transmissions, stretch.ring, isDirect, other, seen).difference();
+                    new Comparing(transmissions, stretch.ring, leavesTogether, other, seen).difference();
             if (difference.isPresent()) {
                 wrong.accept("from ring " + stretch.ring + " to " + stretch.next + " client " + seen.client.name()
                         + " and " + other.client.name() + " went together, but " + difference.get());
@@ -56,6 +64,7 @@ final class DeliveredTogether implements Property {
     /** Cuts what a client got into stretches. */
     private static final class Reading {
         private final ClientHistory client;
+        private final boolean isOnCorosync;
         private final Transmissions transmissions;
         private final Map<Stretch, List<Seen>> all;
         private final Map<Set<Observation.Member>, Seen> inRing = new LinkedHashMap<>();
@@ -63,8 +72,9 @@ final class DeliveredTogether implements Property {
         private String ring = RingPaths.BEGINNING;
         private Set<Observation.Member> group = Set.of();
 
-        Reading(ClientHistory client, Transmissions transmissions, Map<Stretch, List<Seen>> all) {
+        Reading(ClientHistory client, boolean isOnCorosync, Transmissions transmissions, Map<Stretch, List<Seen>> all) {
             this.client = client;
+            this.isOnCorosync = isOnCorosync;
             this.transmissions = transmissions;
             this.all = all;
         }
@@ -97,7 +107,8 @@ final class DeliveredTogether implements Property {
 
         /** Of the stretch of this moment; who got nothing in it has been in it too. */
         private Seen seen() {
-            return inRing.computeIfAbsent(group, key -> new Seen(client, Set.copyOf(known), new ArrayList<>()));
+            return inRing.computeIfAbsent(
+                    group, key -> new Seen(client, isOnCorosync, Set.copyOf(known), new ArrayList<>()));
         }
 
         private void close(String next) {
@@ -188,11 +199,15 @@ final class DeliveredTogether implements Property {
                 return seen.ids.subList(at, seen.ids.size());
             }
 
-            /** Whether the next message of another client needs not have come: only before anything else from its node in this ring. */
+            /**
+             * Whether the next message of another client needs not have come: only before anything else from its node in this ring. A
+             * client of Quorate may lack only the first one, which was half sent.
+             */
             boolean mayLack(Side another) {
                 String id = another.next();
                 return !ids.contains(id)
                         && !known.contains(transmissions.node(id))
+                        && (seen.isOnCorosync || !another.known.contains(transmissions.node(id)))
                         && transmissions.mayLack(seen.client, id, ring);
             }
         }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * As long as a client sees a sender in the group, it gets each message of that sender after the one before; from the first on, if it
- * saw the sender join. Where the two may have been apart without being told ({@link RingPaths}) some may be missing.
+ * saw the sender join. A client of corosync may miss some where the two may have been apart without being told ({@link RingPaths}).
  */
 final class NoGaps implements Property {
     /** Reason of cpg.h. */
@@ -81,7 +81,7 @@ final class NoGaps implements Property {
 
         private void take(Observation.Ring next) {
             String name = next.ring().toString();
-            if (!name.equals(ring) && !RingPaths.isDirect(ring, name)) {
+            if (run.isOnCorosync(client) && !name.equals(ring) && !RingPaths.isDirect(ring, name)) {
                 last.clear();
             }
             ring = name;

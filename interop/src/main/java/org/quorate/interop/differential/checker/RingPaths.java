@@ -2,13 +2,15 @@ package org.quorate.interop.differential.checker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The rings that clients were told of, one after the other. They are not told of one that changes again before its nodes have
  * synchronised. Nodes may have been apart in that, and then have different last messages of the ring before, and lose what was half sent;
- * nobody tells their clients. It shows in the sequence of the next ring.
+ * corosync does not tell its clients, and it shows only in the sequence of the next ring. Quorate tells its clients that the others left.
  */
 final class RingPaths {
     /** In the place of the ring that a client was in before it was told of one. */
@@ -19,8 +21,16 @@ final class RingPaths {
 
     private final Map<ClientName, List<String>> paths = new HashMap<>();
 
+    private record Stay(ClientName client, String ring) {}
+
+    /** For clients of Quorate: the nodes that were in the group from the start of a ring until the next one, without a break. */
+    private final Map<Stay, Set<Integer>> steadyNodes = new HashMap<>();
+
     RingPaths(RunHistory run) {
         for (ClientHistory client : run.clients()) {
+            if (!run.isOnCorosync(client)) {
+                readSteadyNodes(client);
+            }
             List<String> path = new ArrayList<>(List.of(BEGINNING));
             for (Observation.Ring next : client.all(Observation.Ring.class)) {
                 if (!next.ring().toString().equals(path.getLast())) {
@@ -29,6 +39,36 @@ final class RingPaths {
             }
             paths.put(client.name(), path);
         }
+    }
+
+    private void readSteadyNodes(ClientHistory client) {
+        Set<Integer> group = new HashSet<>();
+        Set<Integer> steady = new HashSet<>();
+        for (Observation observation : client.observations()) {
+            if (observation instanceof Observation.Ring next) {
+                steady = steadyNodes.computeIfAbsent(
+                        new Stay(client.name(), next.ring().toString()), _ -> new HashSet<>(group));
+            } else if (observation instanceof Observation.Group change) {
+                group.clear();
+                change.members().forEach(member -> group.add(member.node()));
+                for (Observation.Member member : change.left()) {
+                    steady.remove(member.node());
+                    if (member.node() == client.name().node() && member.pid() == client.pid()) {
+                        // A client that has left the group hears of nobody else's leaving.
+                        group.clear();
+                        steady.clear();
+                    }
+                }
+            }
+        }
+    }
+
+    /** Whether a client's node was certainly never apart from another node on the way from one ring of its path to the next. */
+    boolean stayedWith(ClientHistory client, int node, String ring, String next) {
+        return isDirect(ring, next)
+                || steadyNodes
+                        .getOrDefault(new Stay(client.name(), ring), Set.of())
+                        .contains(node);
     }
 
     /** Beginning with {@link #BEGINNING}, without repetitions. */
@@ -48,10 +88,10 @@ final class RingPaths {
                         <= 0;
     }
 
-    /** As {@link #isDirect(String, String)}, for all the way. */
-    static boolean isDirect(List<String> way) {
+    /** As {@link #stayedWith(ClientHistory, int, String, String)}, for all the way. */
+    boolean stayedWith(ClientHistory client, int node, List<String> way) {
         for (int i = 1; i < way.size(); i++) {
-            if (!isDirect(way.get(i - 1), way.get(i))) {
+            if (!stayedWith(client, node, way.get(i - 1), way.get(i))) {
                 return false;
             }
         }

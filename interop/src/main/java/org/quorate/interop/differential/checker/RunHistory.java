@@ -2,16 +2,20 @@ package org.quorate.interop.differential.checker;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What all clients of one run wrote down.
  *
  * @param ring    what ran, for findings
+ * @param corosyncNodes the nodes that ran corosync; some allowances of the checker are for their clients only
  * @param steps   the script's words for each phase; the first is the start
  * @param clients by name
  */
-public record RunHistory(String ring, VotingRules rules, List<String> steps, List<ClientHistory> clients) {
+public record RunHistory(
+        String ring, Set<Integer> corosyncNodes, VotingRules rules, List<String> steps, List<ClientHistory> clients) {
     public RunHistory {
+        corosyncNodes = Set.copyOf(corosyncNodes);
         steps = List.copyOf(steps);
         clients =
                 clients.stream().sorted((a, b) -> a.name().compareTo(b.name())).toList();
@@ -22,6 +26,10 @@ public record RunHistory(String ring, VotingRules rules, List<String> steps, Lis
         return clients.stream()
                 .mapToLong(client -> client.all(Observation.Delivered.class).size())
                 .sum();
+    }
+
+    boolean isOnCorosync(ClientHistory client) {
+        return corosyncNodes.contains(client.name().node());
     }
 
     /** The client behind a process id. */

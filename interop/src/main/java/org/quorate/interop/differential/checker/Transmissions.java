@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Which messages may have been half sent when the ring changed. A message that does not fit into what is left of a packet goes on in the
  * next, and the rest of a long one may be sent in the next ring. Who was in both rings with the sender delivers it, who is new has its
- * end only. The original then drops what lies behind that end in the same packets too; but from where on a node delivers what another
+ * end only. corosync then drops what lies behind that end in the same packets too, and Quorate does not; but from where on a node delivers what another
  * one sends, it delivers everything.
  */
 final class Transmissions {
@@ -62,7 +62,8 @@ final class Transmissions {
             way.add(next);
         }
         way.add(ring);
-        boolean isAlong = Collections.indexOfSubList(paths.of(client), way) >= 0 && RingPaths.isDirect(way);
+        boolean isAlong =
+                Collections.indexOfSubList(paths.of(client), way) >= 0 && paths.stayedWith(client, node(id), way);
         return way.size() > 1 && !isAlong;
     }
 }
