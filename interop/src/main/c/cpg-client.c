@@ -39,10 +39,6 @@
 #define PATTERN_SPAN 4096
 #define MAX_SIZES 64
 #define PATTERN_SHIFT 7
-/* as in FloodCheck.java */
-#define WHOLE_BYTES 2048
-#define SAMPLE_BYTES 64
-#define SAMPLE_STRIDE 1024
 /* few enough for the daemon to queue all their events while nobody reads */
 #define COST_BURST 128
 
@@ -112,16 +108,7 @@ static uint8_t *pattern_of(uint64_t seq)
 
 static int has_pattern(const uint8_t *msg, size_t length, uint64_t seq)
 {
-	const uint8_t *want = pattern_of(seq);
-	size_t whole = length < WHOLE_BYTES ? length : WHOLE_BYTES;
-	if (memcmp(msg + sizeof seq, want + sizeof seq, whole - sizeof seq))
-		return 0;
-	for (size_t at = whole; at < length; at += SAMPLE_STRIDE) {
-		size_t from = at + SAMPLE_STRIDE < length ? at : length - SAMPLE_BYTES;
-		if (memcmp(msg + from, want + from, SAMPLE_BYTES))
-			return 0;
-	}
-	return 1;
+	return !memcmp(msg + sizeof seq, pattern_of(seq) + sizeof seq, length - sizeof seq);
 }
 
 static void verify(const uint8_t *msg, size_t length)

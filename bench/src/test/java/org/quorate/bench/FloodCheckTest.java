@@ -49,7 +49,7 @@ class FloodCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"64, 8", "1400, 1399", "61440, 30720", "61440, 61439"})
+    @CsvSource({"64, 8", "1400, 1399", "61440, 30720", "61440, 31000", "61440, 61439"})
     void findsOtherContent(int size, int at) {
         byte[] message = message(0, size);
         message[at]++;
