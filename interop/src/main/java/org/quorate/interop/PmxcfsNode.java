@@ -111,7 +111,7 @@ public final class PmxcfsNode implements AutoCloseable {
         }
         Process started = process;
         Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
-        Deadline.seconds(30)
+        Deadline.seconds(90)
                 .await(this + " to be mounted", () -> Files.exists(pidFile()) || !started.isAlive(), this::log);
         if (!started.isAlive()) {
             throw new AssertionError(this + " does not run:\n" + log());
