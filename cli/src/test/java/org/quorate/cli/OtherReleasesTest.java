@@ -128,6 +128,14 @@ final class OtherReleasesTest {
         assertThat(console.out()).contains("identical outputs: all 1460 inputs");
     }
 
+    /** Layout 3, written by commit e3458d7: the token lingered by default, also for pmxcfs, and packets followed it. */
+    @Test
+    void aRecordingOfALingeringTokenRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("e3458d7/lingering-token.rec");
+        assertThat(Main.execute("replay", file.toString())).isZero();
+        assertThat(console.out()).contains("identical outputs: all");
+    }
+
     /** Layout 3, written by commit e3458d7 while another node of its ring was killed. */
     @Test
     void aRecordingOfAnEvictionOnIcmpErrorsRunsAgain() {

@@ -51,6 +51,11 @@ public final class TotemParameters {
         return new TotemParameters(key -> key.reload() == Reload.AT_ONCE ? configured.integer(key) : get(key));
     }
 
+    /** A copy with another value, in the key's unit, for one key. */
+    public TotemParameters with(Key changed, int value) {
+        return new TotemParameters(key -> key.position() == changed.position() ? value : get(key));
+    }
+
     /**
      * In the key's unit, cut to the range of an int.
      *

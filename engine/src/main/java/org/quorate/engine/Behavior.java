@@ -1,6 +1,10 @@
 package org.quorate.engine;
 
+import static org.quorate.config.key.TotemKeys.TOKEN_LINGER_MS;
+
 import org.quorate.config.FailureDetection;
+import org.quorate.config.TotemParameters;
+import org.quorate.config.cmap.Cmap;
 
 /** Which program a node behaves as. A replay needs the behavior of the program that wrote the recording (docs/recording.md). */
 public enum Behavior {
@@ -10,6 +14,15 @@ public enum Behavior {
     LAYOUT_3,
     /** Every node that is not a replay of an older recording. */
     CURRENT;
+
+    private static final int LAYOUT_3_LINGER_MS = 3;
+
+    /** The configured parameters with this program's defaults; {@code cmap} tells which keys are set. */
+    TotemParameters totem(TotemParameters configured, Cmap cmap) {
+        return this == LAYOUT_3 && cmap.get(TOKEN_LINGER_MS.path()) == null
+                ? configured.with(TOKEN_LINGER_MS, LAYOUT_3_LINGER_MS)
+                : configured;
+    }
 
     /** What this program makes of the configured settings. */
     FailureDetection detection(FailureDetection configured) {

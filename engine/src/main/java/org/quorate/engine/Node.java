@@ -123,7 +123,7 @@ public final class Node {
                         surroundings.behavior());
         totem = new Totem(
                 nodeId,
-                configuration.totem(),
+                surroundings.behavior().totem(configuration.totem(), cmap),
                 stored.ringSequence(),
                 timers,
                 log,
@@ -131,11 +131,15 @@ public final class Node {
                 network.transport(),
                 outputs::storeRingSequence,
                 delivery);
+        if (surroundings.behavior() == Behavior.LAYOUT_3) {
+            totem.deliverAheadAsInLayout3();
+        }
         links.connect(totem);
         if (udp != null) {
             udp.connect(totem);
         }
-        reconfiguration = new Reconfiguration(configuration, cmap, network, totem, addresses, outputs, log);
+        reconfiguration = new Reconfiguration(
+                configuration, cmap, network, totem, addresses, outputs, log, surroundings.behavior());
         stopping = new Stopping(timers, totem, this::leave);
         KnetLeases leases = network instanceof KnetNetwork knet ? new KnetLeases(knet.leases(), totem) : null;
         NodeServiceHost host = new NodeServiceHost(

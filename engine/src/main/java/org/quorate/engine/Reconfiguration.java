@@ -23,6 +23,7 @@ final class Reconfiguration {
     private final ConfiguredAddresses addresses;
     private final NodeOutputs outputs;
     private final Log log;
+    private final Behavior behavior;
     private ClusterConfiguration current;
     private boolean linksConfigured;
     private boolean reloading;
@@ -34,7 +35,8 @@ final class Reconfiguration {
             Totem totem,
             ConfiguredAddresses addresses,
             NodeOutputs outputs,
-            Log log) {
+            Log log,
+            Behavior behavior) {
         this.current = initial;
         this.cmap = cmap;
         this.network = network;
@@ -42,6 +44,7 @@ final class Reconfiguration {
         this.addresses = addresses;
         this.outputs = outputs;
         this.log = log;
+        this.behavior = behavior;
     }
 
     ClusterConfiguration current() {
@@ -99,7 +102,7 @@ final class Reconfiguration {
         if (linksConfigured && ofNetwork) {
             network.configure(current);
         }
-        totem.reconfigure(current.totem());
+        totem.reconfigure(behavior.totem(current.totem(), cmap));
     }
 
     /** Reads the file again and applies it as a whole, or nothing of it (spec 30 §6.2). */
@@ -138,7 +141,7 @@ final class Reconfiguration {
         if (cryptoChanged) {
             network.loadCrypto(next.knet().crypto());
         }
-        totem.reconfigure(next.totem());
+        totem.reconfigure(behavior.totem(next.totem(), cmap));
         return cryptoChanged;
     }
 }

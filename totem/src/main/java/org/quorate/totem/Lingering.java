@@ -8,7 +8,8 @@ import org.quorate.totem.wire.OrfToken;
 
 /**
  * When a visit waits for more messages (docs/speed.md). A client that sends its next message when the last has come back would wait a
- * rotation for each, in which nobody else has anything to send.
+ * rotation for each, in which nobody else has anything to send. It is off by default, because a node that is cut off while it
+ * lingers delivers a whole chain of such messages to itself.
  */
 final class Lingering {
     private static final long NANOS_PER_MS = 1_000_000;
@@ -24,6 +25,9 @@ final class Lingering {
     private final Timer next;
     private boolean isOn;
     private long endNanos;
+
+    /** Whether a message is queued that must neither be sent during a linger nor start one. */
+    private boolean hasExcluded;
 
     /** Taken since packets were numbered last. */
     private int messages;
@@ -59,6 +63,20 @@ final class Lingering {
         }
     }
 
+    /** A message that was just queued must wait for the token's next arrival. */
+    void exclude() {
+        hasExcluded = true;
+    }
+
+    boolean hasExcluded() {
+        return hasExcluded;
+    }
+
+    /** The token leaves, and no message is queued. */
+    void onAllSent() {
+        hasExcluded = false;
+    }
+
     /**
      * The visit has numbered what there was; returns whether it waits for more.
      *
@@ -67,7 +85,7 @@ final class Lingering {
      */
     boolean waits(OrfToken token, int packets, boolean mayWait) {
         long left = endNanos - timers.nowNanos();
-        isOn = mayWait && packets == 1 && messages <= MOST_MESSAGES && left > 0;
+        isOn = mayWait && !hasExcluded && packets == 1 && messages <= MOST_MESSAGES && left > 0;
         messages = 0;
         if (packets > 0) {
             lastOwnSeq = token.seq;

@@ -16,6 +16,12 @@ public interface OrderedSender {
         return send(group, message, message, 0, 0);
     }
 
+    /**
+     * Keeps the messages queued so far away from a lingering token: they are sent only when the token arrives, and that visit passes
+     * it on at once. Call it after {@link #send} for a client that treats delivery as an acknowledgement (docs/speed.md).
+     */
+    default void excludeFromLinger() {}
+
     /** Whether a message of this many bytes would be taken now: the gate for client requests (spec 30 §1.8). */
     boolean hasRoomFor(int bytes);
 

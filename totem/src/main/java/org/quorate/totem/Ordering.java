@@ -21,6 +21,11 @@ final class Ordering {
     private SortQueue recovery;
     private RingObserver observer = RingObserver.NONE;
 
+    /** Whether delivery stops at {@link #lastDeliverable} until the token comes back. */
+    private boolean isWithholding;
+
+    private int lastDeliverable;
+
     Ordering(RingState ring, TotemLog log, MessagePool pool, Assembly assembly) {
         this.ring = ring;
         this.log = log;
@@ -74,12 +79,26 @@ final class Ordering {
         }
     }
 
+    /** While the ring is operational, delivers nothing after this number until {@link #stopWithholding}. Recovery delivers all. */
+    void withholdAfter(int seq) {
+        isWithholding = true;
+        lastDeliverable = seq;
+    }
+
+    void stopWithholding() {
+        isWithholding = false;
+    }
+
+    private boolean isNextWithheld() {
+        return isWithholding && ring.state == TotemState.OPERATIONAL && ring.highDelivered == lastDeliverable;
+    }
+
     /** Delivers what is next in order up to and including {@code end}, stopping at the first hole. */
     void deliver(int end) {
         if (log.isTrace()) {
             log.trace("Delivering %x to %x", ring.highDelivered, end);
         }
-        while (isBefore(end)) {
+        while (isBefore(end) && !isNextWithheld()) {
             MessageBuffer message = regular.get(ring.highDelivered + 1);
             if (message == null) {
                 return;

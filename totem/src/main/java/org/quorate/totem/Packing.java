@@ -169,6 +169,11 @@ final class Packing {
         }
     }
 
+    /** Whether no message waits in a partly filled packet. */
+    boolean isEmpty() {
+        return parts == 0;
+    }
+
     /** Another queue is used from now on: what is in the packet belongs to the one before, slot or not. */
     void flushBeforeSwitch() {
         if (parts > 0) {

@@ -57,6 +57,9 @@ final class TokenVisit {
     /** Whether this visit passes the token on rather than holding it. */
     private boolean forward;
 
+    /** Set only for the replay of an old recording. */
+    private boolean deliversAhead;
+
     TokenVisit(
             RingState ring,
             RingTimers timers,
@@ -109,6 +112,7 @@ final class TokenVisit {
         }
         watch.onVisit();
         lingering.stop();
+        ordering.stopWithholding();
         boolean isOnlySender = lingering.isOnlySender(token);
         ring.isInstalledByAll = ring.state == TotemState.OPERATIONAL;
         releaseWhatAllHave(token);
@@ -146,6 +150,16 @@ final class TokenVisit {
         lingering.onMessage();
     }
 
+    void excludeFromLinger() {
+        if (!deliversAhead) {
+            lingering.exclude();
+        }
+    }
+
+    void deliverAheadAsInLayout3() {
+        deliversAhead = true;
+    }
+
     private boolean mayLinger() {
         return kin.isWholeRing()
                 && !ring.waitingTransAck
@@ -164,8 +178,10 @@ final class TokenVisit {
             lingering.stop();
             return;
         }
-        packing.flush();
-        number(kept, places);
+        if (!lingering.hasExcluded()) {
+            packing.flush();
+            number(kept, places);
+        }
         if (lingering.waits(kept, numbered.size(), mayLinger())) {
             linger();
         } else {
@@ -178,6 +194,15 @@ final class TokenVisit {
 
     private void finish(OrfToken token) {
         sendNumbered(token, afterToken());
+        if (!numbered.isEmpty() && !deliversAhead) {
+            // If sending fails right behind the token, the token still comes back. A client must not have reacted to
+            // the lost
+            // packets by then, or this node would be two visits ahead of the others.
+            ordering.withholdAfter(token.seq - numbered.size());
+        }
+        if (ring.state == TotemState.OPERATIONAL && !ring.waitingTransAck && !queues.hasNext() && packing.isEmpty()) {
+            lingering.onAllSent();
+        }
         flowControl.account(token, growth.used());
         updateAru(token);
         ring.aruCount = token.aru == aruBefore && token.aruAddr != 0 ? ring.aruCount + 1 : 0;

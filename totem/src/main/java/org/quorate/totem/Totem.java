@@ -253,6 +253,16 @@ public final class Totem implements OrderedSender {
     }
 
     @Override
+    public void excludeFromLinger() {
+        visit.excludeFromLinger();
+    }
+
+    /** For the replay of recordings of layout 3 only: any message may linger, and packets that follow the token are delivered at once. */
+    public void deliverAheadAsInLayout3() {
+        visit.deliverAheadAsInLayout3();
+    }
+
+    @Override
     public boolean hasRoomFor(int bytes) {
         return !ring.left && packing.hasRoomFor(bytes);
     }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.wire.Endian;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
@@ -90,7 +91,7 @@ class KinTest {
     @BeforeEach
     void threeQuorateNodes() {
         for (int id = 1; id <= 3; id++) {
-            VirtualNode node = cluster.add(id, VirtualCluster.parameters(3));
+            VirtualNode node = cluster.add(id, VirtualCluster.parameters(3).with(TotemKeys.TOKEN_LINGER_MS, 3));
             node.repair = new Unhurried();
             node.start();
         }

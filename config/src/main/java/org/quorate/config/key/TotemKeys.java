@@ -265,11 +265,11 @@ public final class TotemKeys {
                     "Quorate's own, among its nodes on knet: so many at most, and half of a visit's, are sent after the token");
 
     public static final Key TOKEN_LINGER_MS = TOTEM.millis("token_linger")
-            .byDefault(3)
+            .byDefault(0)
             .range("0 to " + MAX_LINGER_MS)
             .check(TotemKeys::checkLinger)
             .means(
-                    "Quorate's own, among its nodes on knet: the only sender keeps the token for its next messages so long at most");
+                    "Quorate's own, among its nodes on knet: how long the only sender may keep the token; unsafe for clients that treat delivery as an acknowledgement");
 
     static {
         TOTEM.u32("nodeid").means("no effect; ids are in the node list");

@@ -199,6 +199,15 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         byte[] header = connection.messageHeader;
         GroupMessage.putWhole(header, group, connection.pid, new MessageSource(localNodeId, connection.number), length);
         boolean sent = channel.trySend(ServiceId.CPG, GroupMessage.WHOLE_FUNCTION, header, payload, offset, length);
+        return afterSending(group, sent);
+    }
+
+    private StatusCode afterSending(GroupName group, boolean sent) {
+        if (sent && group.isPmxcfsDatabase()) {
+            // pmxcfs acknowledges a write when it is delivered, so it must not get further ahead of other nodes than on
+            // corosync.
+            channel.excludeFromLinger();
+        }
         return sent ? StatusCode.OK : StatusCode.TRY_AGAIN;
     }
 
@@ -240,7 +249,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         boolean sent =
                 channel.trySend(ServiceId.CPG, GroupMessage.FRAGMENT_FUNCTION, fragmentHeader, payload, offset, length);
         Arrays.fill(fragmentHeader, (byte) 0);
-        return sent ? StatusCode.OK : StatusCode.TRY_AGAIN;
+        return afterSending(group, sent);
     }
 
     private static boolean maySend(CpgConnection connection) {

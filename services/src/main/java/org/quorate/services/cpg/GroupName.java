@@ -17,6 +17,8 @@ public final class GroupName {
     static final int FIELD_BYTES = 136;
     private static final int VALUE = 8;
 
+    private static final byte[] PMXCFS_DATABASE = "pve_dcdb_v1".getBytes(StandardCharsets.US_ASCII);
+
     private final byte[] name;
 
     private GroupName(byte[] name) {
@@ -55,6 +57,11 @@ public final class GroupName {
     boolean isAt(Endian order, byte[] buffer, int offset) {
         int length = order.getInt(buffer, offset);
         return length == name.length && Arrays.equals(name, 0, length, buffer, offset + VALUE, offset + VALUE + length);
+    }
+
+    /** Whether this is the group in which pmxcfs orders writes. pmxcfs counts the terminating NUL as part of the name. */
+    boolean isPmxcfsDatabase() {
+        return Arrays.equals(name, 0, textLength(), PMXCFS_DATABASE, 0, PMXCFS_DATABASE.length);
     }
 
     /** A copy of the bytes. */

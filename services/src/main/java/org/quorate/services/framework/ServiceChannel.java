@@ -51,6 +51,11 @@ public final class ServiceChannel {
         return waiting.isEmpty() && sender.send(Group.SERVICES, header, payload, payloadOffset, payloadLength);
     }
 
+    /** As {@link OrderedSender#excludeFromLinger}, for what {@link #trySend} has taken so far. */
+    public void excludeFromLinger() {
+        sender.excludeFromLinger();
+    }
+
     /** The token has passed: sends what waited, as far as there is room. */
     public void onTokenSent() {
         while (!waiting.isEmpty() && sender.send(Group.SERVICES, waiting.element())) {
