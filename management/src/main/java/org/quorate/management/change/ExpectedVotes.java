@@ -39,7 +39,7 @@ public final class ExpectedVotes {
         VoteInfo votes = RingEngine.ask(cluster -> cluster.votes().local());
         int present = votes.totalVotes();
         // the engine never expects less than the members and the device have, whether that votes or not
-        List<ListedNode> absent = RingEngine.absent(conf);
+        List<ListedNode> absent = RingEngine.notCounted(conf);
         int all = conf.votes() + votes.deviceVotes();
         int quorum = Math.max(
                                 expected,

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
+import org.quorate.client.VoteInfo;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
@@ -55,7 +57,27 @@ public final class RingEngine {
 
     /** The listed nodes that are not in its ring. */
     public static List<ListedNode> absent(ClusterConf conf) throws Refusal {
-        List<Integer> members = members();
+        return without(conf, members());
+    }
+
+    /**
+     * The listed nodes whose votes it does not count; use this together with numbers of votes. While a new ring synchronises, which a
+     * quorum device can prolong, votes are those of the new ring but {@link #members} are those of the old one.
+     */
+    public static List<ListedNode> notCounted(ClusterConf conf) throws Refusal {
+        return without(
+                conf,
+                ask(cluster -> counted(
+                        cluster.quorum().nodes(), id -> cluster.votes().of(id).state())));
+    }
+
+    static List<Integer> counted(List<Integer> members, IntFunction<VoteInfo.State> state) {
+        return members.stream()
+                .filter(id -> state.apply(id) == VoteInfo.State.MEMBER)
+                .toList();
+    }
+
+    private static List<ListedNode> without(ClusterConf conf, List<Integer> members) {
         return conf.nodes().stream()
                 .filter(node -> !members.contains(node.id()))
                 .toList();

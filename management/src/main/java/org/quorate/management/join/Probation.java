@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.client.VoteInfo;
 import org.quorate.management.Operator;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
@@ -60,9 +61,12 @@ public record Probation(String node, int votes, String user, String attempt) {
      */
     void resume() throws IOException {
         ClusterConf conf = EtcPve.conf();
-        if (!EtcPve.isQuorate()
-                && isWithoutVotes(conf)
-                && RingEngine.absent(conf).isEmpty()) {
+        if (EtcPve.isQuorate() || !isWithoutVotes(conf)) {
+            return;
+        }
+        // The mount also reports no quorum while it has not heard from corosync yet, so the votes decide.
+        VoteInfo now = RingEngine.ask(cluster -> cluster.votes().local());
+        if (now.totalVotes() < now.quorum() && RingEngine.notCounted(conf).isEmpty()) {
             RingEngine.tell(cluster -> cluster.votes().set(cluster.localNode(), votes));
         }
     }
