@@ -73,6 +73,13 @@ public interface Cluster extends AutoCloseable {
     /**
      * Calls the listener with how things are, and at each change of quorum or ring. When the connection is lost nothing comes, and after
      * that how things are then. What the listener throws later is logged, and it is called again at the next change.
+     *
+     * <p>One thread calls all listeners of this connection, so {@link #quorum} may already give a later state. A listener
+     * that blocks delays the others, but not queries, locks or elections; of more than 1024 changes that wait for it, the oldest
+     * are dropped.
+     *
+     * <p>These calls are in no order with those of a {@link GroupListener}. A state applies to a group's messages only if
+     * {@link Quorum#ring} is the ring of the group's last {@link GroupListener#onRing}.
      */
     Subscription watchQuorum(Consumer<Quorum> listener);
 

@@ -13,7 +13,10 @@ public final class FencingGate {
         this.newest = newest;
     }
 
-    /** Whether the token's holder may act: no newer token has been shown. */
+    /**
+     * Whether the token's holder may act: no newer token has been shown. Do the check and the act under one lock, such as this gate's monitor;
+     * otherwise a newer holder can get in between.
+     */
     public synchronized boolean admits(FencingToken token) {
         if (token.compareTo(newest) < 0) {
             return false;

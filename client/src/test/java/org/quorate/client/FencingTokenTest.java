@@ -36,6 +36,15 @@ class FencingTokenTest {
                 .hasMessageContaining("later ring");
     }
 
+    @Test
+    void isNotGrantedWithTheQuorumOfAnotherRing() {
+        assertThat(FencingToken.after(FencingToken.NONE, new RingId(1, 8), quorate(8)))
+                .isEqualTo(new FencingToken(8, 1));
+        assertThatThrownBy(() -> FencingToken.after(FencingToken.NONE, new RingId(3, 4), quorate(8)))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage("nothing can be granted in ring 3.4 with the quorum of ring 1.8");
+    }
+
     @Property(tries = 200)
     void bytesAreOrderedLikeTokens(
             @ForAll long ring,

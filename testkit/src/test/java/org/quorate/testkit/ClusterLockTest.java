@@ -19,6 +19,7 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 import org.quorate.client.Member;
+import org.quorate.client.Subscription;
 import org.quorate.client.replicated.ClusterLock;
 import org.quorate.client.replicated.LeaderElection;
 
@@ -83,6 +84,39 @@ class ClusterLockTest {
             assertThat(next.token()).isGreaterThan(held.token());
             nodes.await("the loss", () -> !held.isHeld(), PATIENCE);
             nodes.await("nobody", () -> election.now().leader().isEmpty(), PATIENCE);
+        }
+    }
+
+    /** The first change of quorum blocks the application's listener until after the partition. */
+    @Test
+    void aQuorumListenerThatBlocksDoesNotHideTheLossOfQuorum() {
+        try (TestCluster nodes = TestCluster.ofNodes(3, 1)) {
+            nodes.awaitRing();
+            Cluster cluster = nodes.connect(1);
+            List<Integer> sizes = new ArrayList<>();
+            cluster.awaitQuorate(PATIENCE);
+            Subscription _ = cluster.watchQuorum(now -> {
+                sizes.add(now.nodes().size());
+                if (now.nodes().size() == 2) {
+                    nodes.run(MINUTE);
+                }
+            });
+            ClusterLock.Grant held = ClusterLock.join(cluster, "backup").acquire(PATIENCE);
+            LeaderElection election = LeaderElection.join(cluster, "backup", now -> {});
+            nodes.await("a leader", () -> election.now().isOwn(), PATIENCE);
+            ClusterLock second = ClusterLock.join(nodes.connect(2), "backup");
+            nodes.partition(List.of(1, 2), List.of(3));
+            nodes.await("the listener", () -> sizes.contains(2), MINUTE);
+
+            nodes.partition(List.of(1), List.of(2, 3));
+            second.acquire(MINUTE);
+            nodes.run(PATIENCE);
+            assertThat(held.isHeld()).isFalse();
+            assertThat(election.now().isOwn()).isFalse();
+            assertThat(cluster.quorum().quorate()).isFalse();
+            assertThat(sizes).containsExactly(3, 2);
+            nodes.run(MINUTE);
+            assertThat(sizes).containsExactly(3, 2, 1);
         }
     }
 

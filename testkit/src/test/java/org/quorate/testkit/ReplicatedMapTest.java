@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.client.ClusterTimeoutException;
+import org.quorate.client.ConnectOptions;
 import org.quorate.client.replicated.ReplicatedMap;
 
 class ReplicatedMapTest {
@@ -65,29 +66,64 @@ class ReplicatedMapTest {
         }
     }
 
-    /** The change is in the map of one member, and nobody knows yet who else has it when that one is cut off. */
+    /** Node 1 is cut off at one moment after another of a change, at first before anybody else has received it. */
     @Test
-    void aChangeThatIsNotConfirmedDoesNotReturn() {
+    void aMemberThatIsCutOffShowsNoChangeThatIsLost() {
+        int lost = 0;
+        for (int micros = 0; micros < 12_000; micros += 1_500) {
+            lost += isKeptIfCutOffAfter(Duration.ofNanos(1000L * micros)) ? 0 : 1;
+        }
+        assertThat(lost).isBetween(1, 7);
+    }
+
+    private static boolean isKeptIfCutOffAfter(Duration time) {
         try (TestCluster nodes = TestCluster.ofNodes(3, 1)) {
             nodes.awaitRing();
             nodes.network(0, Duration.ofMillis(2), Duration.ZERO);
             List<ReplicatedMap> others = Stream.of(2, 3)
                     .map(id -> ReplicatedMap.join(nodes.connect(id), "settings"))
                     .toList();
-            ReplicatedMap first = ReplicatedMap.join(nodes.connect(1), "settings", (key, value) -> {
-                if (key.equals("colour") && value != null) {
-                    nodes.partition(List.of(1), List.of(2, 3));
-                }
+            List<String> shown = new ArrayList<>();
+            ReplicatedMap first = ReplicatedMap.join(nodes.connect(1), "settings", (key, value) -> shown.add(key));
+            first.put("size", bytes("big"), PATIENCE);
+            nodes.start("cut", () -> {
+                nodes.run(time);
+                nodes.partition(List.of(1), List.of(2, 3));
             });
-            assertThatThrownBy(() -> first.put("colour", bytes("red"), PATIENCE))
-                    .isInstanceOf(ClusterTimeoutException.class);
-            assertThat(texts(first)).containsExactly(Map.entry("colour", "red"));
+            try {
+                first.put("colour", bytes("red"), PATIENCE);
+                shown.add("colour");
+                nodes.run(PATIENCE);
+            } catch (ClusterTimeoutException e) {
+                assertThat(e).hasMessageContaining("no quorum");
+            }
+            ReplicatedMap late = ReplicatedMap.join(nodes.connect(1, ConnectOptions.DEFAULT.withPid(7)), "settings");
+            assertThat(texts(late)).containsKey("size").isEqualTo(texts(first));
+            shown.addAll(texts(first).keySet());
             others.getFirst().put("shape", bytes("round"), PATIENCE);
+            assertThat(texts(others.getFirst()).keySet()).containsAll(shown);
 
             nodes.heal();
             first.refresh(MINUTE);
             others.getLast().refresh(MINUTE);
             assertThat(texts(first)).containsEntry("shape", "round").isEqualTo(texts(others.getLast()));
+            return texts(first).containsKey("colour");
+        }
+    }
+
+    @Test
+    void everyMemberShowsAChangeThatHasReturned() {
+        try (TestCluster nodes = TestCluster.ofNodes(3, 1)) {
+            nodes.awaitRing();
+            nodes.network(0, Duration.ofMillis(1), Duration.ofMillis(2));
+            List<ReplicatedMap> maps = nodes.nodeIds().stream()
+                    .map(id -> ReplicatedMap.join(nodes.connect(id), "settings"))
+                    .toList();
+            for (int turn = 0; turn < 30; turn++) {
+                String value = Integer.toString(turn);
+                maps.get(turn % 3).put("turn", bytes(value), PATIENCE);
+                assertThat(maps).allSatisfy(map -> assertThat(texts(map)).containsEntry("turn", value));
+            }
         }
     }
 

@@ -113,6 +113,7 @@ class TestClusterTest {
                         .isInstanceOf(ClusterTimeoutException.class);
                 nodes.heal();
                 assertThat(minority.awaitQuorate(MINUTE).nodes()).containsExactly(1, 2, 3, 4, 5);
+                nodes.await("the listener", () -> watched.getLast().quorate(), MINUTE);
             }
             assertThat(watched)
                     .extracting(Quorum::quorate)

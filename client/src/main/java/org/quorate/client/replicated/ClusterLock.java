@@ -130,8 +130,8 @@ public final class ClusterLock implements AutoCloseable {
 
         private void lose() {
             isLost = true;
+            end(); // first, so that a listener does not find the lock still held
             listeners.forEach(telling::tell);
-            end();
         }
 
         private void end() {

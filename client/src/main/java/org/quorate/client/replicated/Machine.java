@@ -29,6 +29,9 @@ interface Machine {
      */
     void begin(List<Session> present, FencingToken token);
 
+    /** Every member has done all operations up to this version, so no later state lacks them. */
+    default void confirm(FencingToken version) {}
+
     void write(DataOutputStream out) throws IOException;
 
     /** Takes the state that {@link #write} wrote in place of its own. */

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.FencingToken;
 
-/** Keys and values; the listener hears of every change. */
+/** Keys and values. Operations act on the applied entries; readers and the listener see the {@link ConfirmedEntries}. */
 final class MapMachine implements Machine {
     /** The value was not the expected one. */
     static final byte DIFFERS = 2;
@@ -27,11 +27,14 @@ final class MapMachine implements Machine {
     private static final int ENTRY_BYTES = 64;
 
     private final Map<String, byte[]> entries = new TreeMap<>();
-    private final ReplicatedMap.Listener listener;
+    private final ConfirmedEntries confirmed;
     private long bytes;
 
+    /** Whether the entries have come from another member since operations last counted. */
+    private boolean isReplaced;
+
     MapMachine(ReplicatedMap.Listener listener) {
-        this.listener = listener;
+        this.confirmed = new ConfirmedEntries(listener);
     }
 
     /** What has to be there before: anything, nothing, or this. */
@@ -102,6 +105,7 @@ final class MapMachine implements Machine {
                 return DIFFERS;
             }
             set(key, value);
+            confirmed.onApplied(token, key, value);
             return DONE;
         } catch (IOException e) {
             throw new UncheckedIOException(e); // a member of this version wrote it
@@ -111,7 +115,6 @@ final class MapMachine implements Machine {
     private void set(String key, byte @Nullable [] value) {
         byte[] before = value == null ? entries.remove(key) : entries.put(key, value);
         bytes += size(key, value) - size(key, before);
-        listener.onChange(key, value);
     }
 
     private static long size(String key, byte @Nullable [] value) {
@@ -120,24 +123,44 @@ final class MapMachine implements Machine {
 
     @Override
     public void begin(List<Session> present, FencingToken token) {
-        // entries belong to nobody
+        if (isReplaced) {
+            isReplaced = false;
+            confirmed.onReplaced(token, entries);
+        }
     }
 
+    @Override
+    public void confirm(FencingToken version) {
+        confirmed.confirm(version);
+    }
+
+    /** The confirmed value. */
     byte @Nullable [] get(String key) {
-        return entries.get(key);
+        return confirmed.entries().get(key);
     }
 
-    /** In the order of the keys. */
+    /** The confirmed entries, in the order of the keys. */
     Set<Map.Entry<String, byte[]>> entries() {
-        return entries.entrySet();
+        return confirmed.entries().entrySet();
     }
 
+    /** Writes the applied entries, then the confirmed version and how the confirmed entries differ. Older members read only the first part. */
     @Override
     public void write(DataOutputStream out) throws IOException {
         out.writeInt(entries.size());
         for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
             write(out, entry.getKey().getBytes(UTF_8));
             write(out, entry.getValue());
+        }
+        out.write(confirmed.version().toBytes());
+        for (var change :
+                ConfirmedEntries.difference(entries, confirmed.entries()).entrySet()) {
+            byte[] value = change.getValue();
+            write(out, change.getKey().getBytes(UTF_8));
+            out.writeBoolean(value != null);
+            if (value != null) {
+                write(out, value);
+            }
         }
     }
 
@@ -147,16 +170,22 @@ final class MapMachine implements Machine {
         for (int count = in.readInt(); count > 0; count--) {
             other.put(new String(readBytes(in), UTF_8), readBytes(in));
         }
-        for (String key : List.copyOf(entries.keySet())) {
-            if (!other.containsKey(key)) {
-                set(key, null);
+        ConfirmedEntries.difference(entries, other).forEach(this::set);
+        isReplaced = true;
+
+        // An older member does not say what is confirmed. Only a member that has seen nothing yet shows its entries at
+        // once.
+        FencingToken version = in.available() > 0 ? Frame.readToken(in) : FencingToken.NONE;
+        Map<String, byte[]> shown = new TreeMap<>(entries);
+        while (in.available() > 0) {
+            String key = new String(readBytes(in), UTF_8);
+            if (in.readBoolean()) {
+                shown.put(key, readBytes(in));
+            } else {
+                shown.remove(key);
             }
         }
-        other.forEach((key, value) -> {
-            if (!Arrays.equals(entries.get(key), value)) {
-                set(key, value);
-            }
-        });
+        confirmed.adopt(version, shown);
     }
 
     private static void write(DataOutputStream out, byte[] value) throws IOException {

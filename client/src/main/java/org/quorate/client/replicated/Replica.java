@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -80,6 +81,9 @@ final class Replica implements AutoCloseable {
     private RingId ring = RingId.NONE;
     private Standing ownStanding = Standing.UNKNOWN;
     private long rounds;
+    /** Counts the changes of members or ring. */
+    private long comparisons;
+
     private @Nullable Round round;
     private final Map<Member, Frame.Announcement> announced = new HashMap<>();
     private boolean isInStep;
@@ -108,7 +112,7 @@ final class Replica implements AutoCloseable {
         this.outbox = new Outbox(scheduling, "quorate-" + kind);
         this.self = new Session(connected.self(), scheduling.nanoTime());
         this.rounds = self.incarnation();
-        this.quorum = cluster.watchQuorum(this::onQuorum);
+        this.quorum = connected.followQuorum(this::onQuorum);
         boolean done = false;
         try {
             this.group = cluster.join("quorate-" + kind + "/" + name, new Listener());
@@ -154,9 +158,11 @@ final class Replica implements AutoCloseable {
 
     // ---- what the group and the node say
 
-    private void onQuorum(Quorum now) {
+    /** Without a connection to the quorum service this member would miss a loss of quorum, so it assumes one. */
+    private void onQuorum(Optional<Quorum> known) {
         told(() -> {
-            ownStanding = new Standing(now.ring(), now.quorate());
+            ownStanding =
+                    known.map(now -> new Standing(now.ring(), now.quorate())).orElse(Standing.UNKNOWN);
             outbox.add(new Frame.Opinion(ownStanding));
         });
     }
@@ -229,6 +235,7 @@ final class Replica implements AutoCloseable {
 
     /** Who is here has changed: nothing is done until all have said what they have. */
     private void compare() {
+        comparisons++;
         round = null;
         announced.clear();
         standings.clear();
@@ -439,6 +446,7 @@ final class Replica implements AutoCloseable {
         applied.put(sender, one.version());
         if (applied.keySet().containsAll(members)) {
             confirmed = applied.values().stream().min(FencingToken::compareTo).orElseThrow();
+            machine.confirm(confirmed);
             requests.confirm(confirmed);
         }
     }
@@ -452,7 +460,28 @@ final class Replica implements AutoCloseable {
      * @throws ClusterTimeoutException if it is not in time; if it was not sent by then, it never will be, and what was sent is done before the next one
      */
     byte ask(byte[] operation, Duration patience) {
+        return ask(operation, end(patience));
+    }
+
+    /**
+     * As {@link #ask}, but if the answer is {@link Machine#DONE} it also waits until every member knows that the operation is confirmed.
+     * An empty operation that is sent after the confirmation is ordered behind it, so who has done that one in the same round knows.
+     */
+    byte askUntilKnown(byte[] operation, Duration patience) {
         long end = end(patience);
+        long beforeLast = locked(() -> comparisons);
+        byte answer = ask(operation, end);
+        boolean isKnown = answer != Machine.DONE;
+        while (!isKnown) {
+            long before = locked(() -> comparisons);
+            byte _ = ask(new byte[0], end);
+            isKnown = locked(() -> comparisons) == beforeLast;
+            beforeLast = before;
+        }
+        return answer;
+    }
+
+    private byte ask(byte[] operation, long end) {
         Requests.@Nullable Request request = null;
         while (request == null) {
             await(requests::hasRoom, end, "it was the turn of this operation", this::behind);
@@ -573,9 +602,12 @@ final class Replica implements AutoCloseable {
         return scheduling;
     }
 
-    /** Under the lock. A member that is silent can keep the others from going on, but not this one from knowing that there is no quorum. */
+    /**
+     * Under the lock. A loss of quorum on this node counts at once. The members agree on it only later, by a message that a broken ring
+     * does not deliver and in a round that a stalled member holds up.
+     */
     Phase phase() {
-        return phase == Phase.FORMING && !ownStanding.isQuorate() ? Phase.NO_QUORUM : phase;
+        return ownStanding.isQuorate() ? phase : Phase.NO_QUORUM;
     }
 
     /** Whether all members have this version; under the lock. */

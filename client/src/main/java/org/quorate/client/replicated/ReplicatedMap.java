@@ -25,6 +25,9 @@ import org.quorate.client.ClusterTimeoutException;
  * one member is left that was there; so have a member on every node, or at least on so many that every part of the cluster with quorum has one.
  * When the last one leaves, the map is gone. After a partition all members have what the part with quorum had.
  *
+ * <p>Reads and the listener show a change only when every member has it. So a member that is cut off never shows a change that the merge
+ * then discards.
+ *
  * <p>Any thread may call, a listener of this class too.
  */
 public final class ReplicatedMap implements AutoCloseable {
@@ -105,7 +108,7 @@ public final class ReplicatedMap implements AutoCloseable {
     }
 
     /**
-     * Sets a value; returns when all members have it.
+     * Sets a value; returns when all members have it and show it.
      *
      * @param key up to {@value #MAX_KEY_BYTES} bytes of UTF-8
      * @param value up to {@value #MAX_VALUE_BYTES} bytes
@@ -142,7 +145,7 @@ public final class ReplicatedMap implements AutoCloseable {
     }
 
     private boolean change(byte[] operation, Duration patience) {
-        byte answer = replica.ask(operation, patience);
+        byte answer = replica.askUntilKnown(operation, patience);
         if (answer == MapMachine.FULL) {
             throw new MapFullException(
                     "the map has " + MAX_BYTES + " bytes at most, and this would be more: remove something first");

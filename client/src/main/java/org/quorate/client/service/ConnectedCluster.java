@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -111,6 +112,14 @@ public final class ConnectedCluster implements Cluster {
     @Override
     public Subscription watchQuorum(Consumer<Quorum> listener) {
         return quorumSession().watch(listener);
+    }
+
+    /**
+     * As {@link #watchQuorum}, for this module's own use: the follower is called by the thread that reads quorum events, whatever the
+     * application's listeners do, and gets an empty value while there is no connection. It must neither block nor throw.
+     */
+    public Subscription followQuorum(Consumer<Optional<Quorum>> follower) {
+        return quorumSession().follow(follower);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.quorate.client.service;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -19,20 +20,17 @@ import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Scheduling;
 import org.quorate.client.connection.Service;
 import org.quorate.ipc.message.QuorumMessages;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Follows quorum (spec 40 §12, model 1). */
 final class QuorumSession implements ServiceListener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(QuorumSession.class);
-
     private static final int MODEL = 1;
     /** Track flags: how it is, and changes. */
     private static final int CURRENT_AND_CHANGES = 3;
 
     private final ServiceSession session;
-    private final List<Consumer<Quorum>> listeners = new CopyOnWriteArrayList<>();
-    /** Held while listeners are called: each is called in order. */
+    private final QuorumListeners listeners;
+    private final List<Consumer<Optional<Quorum>>> followers = new CopyOnWriteArrayList<>();
+    /** Held while followers are called: each is called in order. */
     private final Lock delivery;
 
     private final Scheduling scheduling;
@@ -53,6 +51,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
         scheduling = endpoint.scheduling();
         delivery = scheduling.newLock();
         told = scheduling.newGate();
+        listeners = new QuorumListeners(scheduling, () -> known.quorum);
         session = new ServiceSession(endpoint, Service.QUORUM, options, this);
     }
 
@@ -83,26 +82,20 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
                 event.quorate(),
                 new RingId(event.ringId().rep(), event.ringId().seq()),
                 Arrays.stream(event.view()).boxed().toList());
-        delivery.lock();
-        try {
-            put(new Known(now, null));
-            listeners.forEach(listener -> tell(listener, now));
-        } finally {
-            delivery.unlock();
-        }
-    }
-
-    /** Each call says how things are: one that fails costs nobody the next. */
-    private static void tell(Consumer<Quorum> listener, Quorum now) {
-        try {
-            listener.accept(now);
-        } catch (RuntimeException e) {
-            LOG.error("A listener of quorum failed with {}; it is called again at the next change", now, e);
-        }
+        put(new Known(now, null));
     }
 
     private void put(Known now) {
-        known = now;
+        delivery.lock();
+        try {
+            known = now;
+            if (now.quorum != null) {
+                listeners.publish(now.quorum);
+            }
+            followers.forEach(follower -> follower.accept(Optional.ofNullable(now.quorum)));
+        } finally {
+            delivery.unlock();
+        }
         told.signal();
     }
 
@@ -144,21 +137,24 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
     }
 
     Subscription watch(Consumer<Quorum> listener) {
+        return listeners.add(listener);
+    }
+
+    /** As {@link ConnectedCluster#followQuorum}. */
+    Subscription follow(Consumer<Optional<Quorum>> follower) {
         delivery.lock();
         try {
-            Quorum now = known.quorum;
-            if (now != null) {
-                listener.accept(now); // what it throws is its caller's
-            }
-            listeners.add(listener);
+            follower.accept(Optional.ofNullable(known.quorum));
+            followers.add(follower);
         } finally {
             delivery.unlock();
         }
-        return () -> listeners.remove(listener);
+        return () -> followers.remove(follower);
     }
 
     @Override
     public void close() {
         session.close();
+        listeners.close();
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import org.quorate.client.connection.ServiceConnection;
 import org.quorate.ipc.message.Message;
 import org.quorate.posix.Errno;
@@ -18,6 +19,7 @@ final class FakeConnection implements ServiceConnection {
 
     final BlockingQueue<byte[]> events = new LinkedBlockingQueue<>();
     volatile int sendResult;
+    volatile Consumer<byte[]> onSend = message -> {};
     volatile boolean closed;
 
     /** In the place of answers that were to come. */
@@ -39,6 +41,7 @@ final class FakeConnection implements ServiceConnection {
 
     @Override
     public int send(byte[] message, int length) {
+        onSend.accept(message);
         return sendResult;
     }
 
