@@ -24,11 +24,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.base.wire.Endian;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.services.report.QuorumFlag;
@@ -142,5 +144,28 @@ final class OtherReleasesTest {
         Path file = FIRST_RELEASE.resolveSibling("e3458d7/icmp-eviction.rec");
         assertThat(Main.execute("replay", file.toString(), "--step")).isZero();
         assertThat(console.out()).contains("node 3 is gone: its machine refuses packets", "identical outputs: all");
+    }
+
+    /** Layout 1 is layout 2 without the first byte of the first block, which says whether the file has payloads. */
+    @Test
+    void theFirstLayoutIsStillRead(@TempDir Path directory) throws IOException {
+        byte[] file = Files.readAllBytes(FIRST_RELEASE.resolve("node.rec"));
+        int magic = "quorate recording 2\n".length();
+        int length = Endian.LITTLE.getInt(file, magic + 1);
+        int body = magic + 9;
+        CRC32C sum = new CRC32C();
+        sum.update(file, body + 1, length - 1);
+        Endian.LITTLE.putInt(file, magic + 1, length - 1);
+        Endian.LITTLE.putInt(file, magic + 5, (int) sum.getValue());
+        byte[] first = new byte[file.length - 1];
+        System.arraycopy(file, 0, first, 0, body);
+        System.arraycopy(file, body + 1, first, body, first.length - body);
+        first[magic - 2] = '1';
+
+        assertThat(Main.execute(
+                        "replay",
+                        Files.write(directory.resolve("first.rec"), first).toString()))
+                .isZero();
+        assertThat(console.out()).contains("identical outputs: all 1460 inputs").doesNotContain("left out");
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
+import org.quorate.config.Transport;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationRemarks;
@@ -251,10 +252,14 @@ public final class Daemon {
                 new StateDirectory(Path.of(directory), configuration.cluster().localNodeId());
         log.keepHistory(state.path());
         log.remember("Corosync Cluster Engine " + Version.COROSYNC + " starting up");
+        // Also with fast_failover: no, because a reload can turn it on. The transport cannot change.
+        ExitWatcher exitWatcher = configuration.cluster().transport() == Transport.KNET
+                ? ExitWatcher.start(Path.of(options.pidFile()), log)
+                : null;
         int status;
         try (Signals signals = new Signals(EnumSet.of(
                         ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP, ProcessSignal.USER_2));
-                RunningNode node = RunningNode.create(options, accepted, recorded, state, log, signals)) {
+                RunningNode node = RunningNode.create(options, accepted, recorded, state, log, signals, exitWatcher)) {
             beside.begin();
             status = node.run();
             if (status != ExitStatus.NORMAL) {
@@ -271,6 +276,10 @@ public final class Daemon {
         } catch (IOException e) {
             main(Level.ERROR, "Can't initialize TOTEM layer: %s", String.valueOf(e.getMessage()));
             return fail(ExitStatus.FATAL, "Daemon.runLocked");
+        } finally {
+            if (exitWatcher != null) {
+                exitWatcher.closeIfWithdrawn();
+            }
         }
         beside.close();
         try {

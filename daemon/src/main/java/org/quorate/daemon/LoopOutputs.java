@@ -18,6 +18,7 @@ import org.quorate.daemon.control.NodeOperations.Completion;
 import org.quorate.daemon.log.LogSinks;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
+import org.quorate.knet.PreparedDatagram;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.runtime.MachineOutputs;
@@ -40,6 +41,8 @@ final class LoopOutputs extends MachineOutputs {
     };
 
     private final SystemdNotify systemd;
+    private final LinkSockets sockets;
+    private final @Nullable ExitWatcher exitWatcher;
     private final List<@Nullable CpgListener> cpgListeners = new ArrayList<>();
     private final Map<Long, Completion> completions = new HashMap<>();
     private long completionsEver;
@@ -52,12 +55,22 @@ final class LoopOutputs extends MachineOutputs {
             StateDirectory state,
             LinkSockets sockets,
             SystemdNotify systemd,
+            @Nullable ExitWatcher exitWatcher,
             String configurationFile,
             HostEnvironment host,
             Cmap cmap,
             RunningConfiguration running) {
         super(log, state, sockets, configurationFile, host, cmap, running);
         this.systemd = systemd;
+        this.sockets = sockets;
+        this.exitWatcher = exitWatcher;
+    }
+
+    @Override
+    public void prepareExitNotice(List<PreparedDatagram> datagrams) {
+        if (exitWatcher != null) {
+            exitWatcher.update(datagrams, sockets);
+        }
     }
 
     @Override

@@ -83,7 +83,8 @@ final class RunningNode implements AutoCloseable {
             HostRecorder machine,
             StateDirectory state,
             LogSinks log,
-            Signals signals)
+            Signals signals,
+            @Nullable ExitWatcher exitWatcher)
             throws IOException {
         RunningConfiguration running = accepted.configuration();
         StoredState stored = load(state);
@@ -94,7 +95,15 @@ final class RunningNode implements AutoCloseable {
         LinkSockets sockets = new LinkSockets(epoll, log, linkEvents);
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
         LoopOutputs outputs = new LoopOutputs(
-                log, state, sockets, systemd, options.configurationFile(), machine, accepted.map(), running);
+                log,
+                state,
+                sockets,
+                systemd,
+                exitWatcher,
+                options.configurationFile(),
+                machine,
+                accepted.map(),
+                running);
         MonotonicClock clock = new MonotonicClock();
         FlightRecorder recorder = recorder(options, accepted, stored, machine, clock, log);
         NodeSurroundings surroundings = NodeSurroundings.of(new SecureRandomSource(), outputs);

@@ -9,6 +9,7 @@ import org.quorate.config.KnetParameters;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
 import org.quorate.knet.Leases;
+import org.quorate.knet.PreparedDatagram;
 import org.quorate.knet.SendError;
 import org.quorate.knet.StatisticVisitor;
 import org.quorate.totem.LossRepair;
@@ -23,6 +24,8 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
 
     private final Behavior behavior;
     private boolean repairs;
+    private boolean announcesExit;
+    private int changes;
 
     KnetNetwork(Knet knet, SendFailures failures, Behavior behavior) {
         this.behavior = behavior;
@@ -76,6 +79,18 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
         return knet.dataMtu();
     }
 
+    // ---- the exit notice
+
+    /** Counts the changes of the configuration and of the key for sending, after each of which prepared datagrams are out of date. */
+    int changes() {
+        return changes;
+    }
+
+    /** The datagrams of this notice for these nodes; none with {@code fast_failover: no}. */
+    List<PreparedDatagram> prepareExitNotice(byte[] notice, int[] nodeIds) {
+        return announcesExit ? knet.prepareExitMessage(CHANNEL, notice, nodeIds) : List.of();
+    }
+
     // ---- the rest is knet's own
 
     private KnetParameters parameters(ClusterConfiguration configuration) {
@@ -91,6 +106,8 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     public void configure(ClusterConfiguration configuration) {
         KnetParameters parameters = parameters(configuration);
         repairs = parameters.detection().fastRecovery();
+        announcesExit = parameters.detection().fastFailover();
+        changes++;
         knet.configure(parameters, configuration.members());
     }
 
@@ -135,6 +152,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
 
     @Override
     public void activateCrypto() {
+        changes++;
         knet.activateCrypto();
     }
 

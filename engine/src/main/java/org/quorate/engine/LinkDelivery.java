@@ -39,6 +39,11 @@ final class LinkDelivery implements KnetListener {
     }
 
     @Override
+    public boolean isAwaited(int hostId) {
+        return totem != null && totem.isReachable(hostId);
+    }
+
+    @Override
     public void onLinkChanged(int hostId, int link, boolean up) {
         outputs.event(new NodeEvent.LinkChanged(hostId, link, up));
     }

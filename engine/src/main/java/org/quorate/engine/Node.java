@@ -64,6 +64,7 @@ public final class Node {
     private final StatusReports reports;
     private final Timer linksTimer;
     private final OwnMessages ownMessages;
+    private final @Nullable ExitNoticePublisher exitNotice;
     private boolean started;
     private boolean over;
 
@@ -135,6 +136,9 @@ public final class Node {
             totem.deliverAheadAsInLayout3();
         }
         links.connect(totem);
+        exitNotice = network instanceof KnetNetwork knet && surroundings.behavior() == Behavior.CURRENT
+                ? new ExitNoticePublisher(knet, totem, random, outputs)
+                : null;
         if (udp != null) {
             udp.connect(totem);
         }
@@ -226,6 +230,9 @@ public final class Node {
 
     private void configureLinks() {
         reconfiguration.configureLinks();
+        if (exitNotice != null) {
+            exitNotice.start();
+        }
         totem.start();
     }
 
@@ -247,6 +254,9 @@ public final class Node {
 
     private void leave(int status) {
         totem.leave();
+        if (exitNotice != null) {
+            exitNotice.stop();
+        }
         network.stop();
         exit(status, "");
     }
@@ -666,6 +676,9 @@ public final class Node {
     /** What an input made this node say to itself is part of the input. */
     private void finishInput() {
         ownMessages.handle();
+        if (exitNotice != null) {
+            exitNotice.update();
+        }
         check();
     }
 

@@ -1,10 +1,12 @@
 package org.quorate.engine;
 
+import java.util.List;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.knet.DatagramSender;
+import org.quorate.knet.PreparedDatagram;
 import org.quorate.services.framework.ServiceId;
 
 /**
@@ -30,6 +32,13 @@ public interface NodeOutputs extends DatagramSender {
      * §12.2), again after each reload that changes them. Sockets of links that stay as they are stay open.
      */
     void openLinks(ClusterConfiguration configuration);
+
+    /**
+     * The datagrams that the machine sends, in this order, if this process exits from now on (docs/failures.md#crashed). They replace all
+     * earlier ones; an empty list means that nothing is to be sent. They must never be sent while the process lives. If nobody sends them, the
+     * other nodes find the exit by their timeouts.
+     */
+    default void prepareExitNotice(List<PreparedDatagram> datagrams) {}
 
     /** A synchronisation is complete: systemd is told {@code READY=1} each time (spec 50 §21). */
     void ready();

@@ -187,6 +187,11 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         awaitEnd();
     }
 
+    /** kill -9 of the process that would send the exit notice, if the node has one. */
+    public final void killWatcher() {
+        running().children().forEach(ProcessHandle::destroyForcibly);
+    }
+
     public final void pause() {
         signal("STOP");
     }

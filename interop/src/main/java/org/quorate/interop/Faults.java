@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** What goes wrong between and around nodes. */
 public final class Faults {
@@ -77,6 +79,27 @@ public final class Faults {
     /** A node's firewall answers what comes on this link with "port unreachable". */
     public void refuseLink(int id, int link) {
         node(id).filterInput(List.of("iifname \"eth" + link + "\" meta l4proto udp reject"));
+    }
+
+    /**
+     * The firewalls of these nodes reject UDP for so long, all at the same time; returns when that is over.
+     *
+     * @param hooks of nftables: with {@code input} the peers get ICMP errors, with {@code output} sending fails
+     * @param icmp the error as nftables names it, for example {@code port-unreachable}
+     */
+    public void reject(List<Integer> ids, List<String> hooks, String icmp, Duration duration) {
+        StringBuilder rules = new StringBuilder("add table inet rejects");
+        for (String hook : hooks) {
+            rules.append("; add chain inet rejects %s { type filter hook %s priority 0; }".formatted(hook, hook));
+            rules.append("; add rule inet rejects %s meta l4proto udp reject with icmpx type %s".formatted(hook, icmp));
+        }
+        String script = "nft \"$0\" && sleep \"$1\" && nft delete table inet rejects";
+        String seconds = Double.toString(duration.toMillis() / 1000.0);
+        ids.stream()
+                .map(id -> node(id).command("sh", "-c", script, rules.toString(), seconds))
+                .map(command -> CompletableFuture.supplyAsync(command::output, Thread::startVirtualThread))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     /**

@@ -224,6 +224,26 @@ class ThreeMachinesTest extends MachineStory {
                 "ssh -o BatchMode=yes -o HostKeyAlias=pvhp3 -o UserKnownHostsFile=/etc/pve/nodes/pvhp3/ssh_known_hosts 10.77.0.3 systemctl start pve-cluster");
     }
 
+    /** The daemon's own watcher sends the notice, or ExecStopPost= if systemd has killed the watcher, too. */
+    @Test
+    @Order(8)
+    void aCrashIsAnnouncedAndSystemdRestartsTheDaemon() {
+        for (String kill : List.of("kill -9 $(pidof corosync)", "systemctl kill -s KILL corosync")) {
+            assertOneCluster(one, two, three);
+            String killed = two.output("date +%s.%N; " + kill).strip();
+            String journal =
+                    "journalctl -u corosync -o short-unix --since @" + killed.replaceFirst("(\\.\\d{6}).*", "$1");
+            one.await(journal + " | grep -F ' Members[2]'");
+            assertThat(one.output(journal) + three.output(journal))
+                    .contains("node 2 has exited, as its machine reports")
+                    .doesNotContain("token timed out", "non-primary");
+            String quorum = one.output(journal + " | grep -m1 -F ' Members[2]' | cut -d' ' -f1");
+            note("  new quorum %.0f ms after '%s'"
+                    .formatted(1000 * (Double.parseDouble(quorum) - Double.parseDouble(killed)), kill));
+        }
+        assertOneCluster(one, two, three);
+    }
+
     @Test
     @Order(9)
     void theLastOneWritesWhenItIsToldAndTheOthersComeBackByThemselves() throws IOException {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +92,11 @@ class UpTest extends LocalClusterTest {
                 () -> read(3),
                 outcome -> outcome.stdout().equals("before\n"));
 
-        succeed("kill", "2", "--no-wait");
+        succeed("kill", "2");
+        assertThat(Stream.of(1, 3)
+                        .flatMap(id -> new NodeLog(cluster.resolve("node" + id + "/corosync.log"))
+                                .linesWith("node 2 has exited, as its machine reports")))
+                .isNotEmpty();
         Command.Outcome kill = quorate("kill", "3");
         assertThat(kill.stdout()).startsWith("node3 killed\n").endsWith("node1 is NOT QUORATE: activity blocked\n");
         // until then a write could succeed, and change what is read below

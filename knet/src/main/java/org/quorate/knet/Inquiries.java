@@ -35,18 +35,27 @@ final class Inquiries {
     private final HostTable hosts;
     private final ControlSender control;
     private final LinkSelection selection;
+    private final KnetListener above;
     private final Timer step;
     private boolean isOn;
     private boolean detectsDeafHosts;
+    private boolean isOfLayout3;
     private int open;
     private IntSupplier lastSeq = () -> 0;
 
-    Inquiries(Timers timers, Log log, HostTable hosts, ControlSender control, LinkSelection selection) {
+    Inquiries(
+            Timers timers,
+            Log log,
+            HostTable hosts,
+            ControlSender control,
+            LinkSelection selection,
+            KnetListener above) {
         this.timers = timers;
         this.log = log;
         this.hosts = hosts;
         this.control = control;
         this.selection = selection;
+        this.above = above;
         this.step = timers.create("unanswered pings", this::onStep);
     }
 
@@ -67,6 +76,11 @@ final class Inquiries {
     /** Off only in the replay of a recording whose program did not do it. */
     void setDetectsDeafHosts(boolean detects) {
         detectsDeafHosts = detects;
+    }
+
+    /** For the replay of a recording of layout 3, whose node hurried a lost link for one pong timeout. */
+    void setOfLayout3(boolean ofLayout3) {
+        isOfLayout3 = ofLayout3;
     }
 
     /** @param source of the number of this node's last message, which every ping tells */
@@ -129,13 +143,25 @@ final class Inquiries {
     /** If it was the last one of a host that the ring still waits for, its return is not to wait for the heartbeat. */
     void onLinkLost(Link link) {
         if (isOn && !link.host.reachable && !link.host.absence.isTold) {
-            hurry(link);
+            if (isOfLayout3) {
+                hurry(link);
+            } else {
+                // An ICMP error takes a link down a pong timeout sooner than silence does. The pings must not end
+                // sooner for that, or
+                // a firewall that rejects would break a ring that outlasts one that drops.
+                link.inquiry.awaitedUntilNanos =
+                        Math.max(timers.nowNanos(), link.lastPongNanos + link.pongTimeoutNanos) + link.pongTimeoutNanos;
+            }
             ask(link);
         }
     }
 
     private boolean hurries(Link link) {
-        return isOn && !link.connected && timers.nowNanos() < link.inquiry.hurriesUntilNanos;
+        long now = timers.nowNanos();
+        return isOn
+                && !link.connected
+                && (now < link.inquiry.hurriesUntilNanos
+                        || (now < link.inquiry.awaitedUntilNanos && above.isAwaited(link.host.id)));
     }
 
     // ---- answers

@@ -23,6 +23,9 @@ final class Inquiry {
     /** Until then a link that is down is asked again after each answer, not at the next interval. */
     long hurriesUntilNanos;
 
+    /** Until then the same holds for the last link that a host has lost, as long as the ring waits for that host. */
+    long awaitedUntilNanos;
+
     /** When the peer's last ping came. */
     long peerAskedNanos = Long.MIN_VALUE / 2;
 

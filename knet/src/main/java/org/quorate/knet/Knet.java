@@ -47,6 +47,7 @@ public final class Knet {
     private final Topology topology;
     private final Transmitter transmitter;
     private final Receiver receiver;
+    private final ExitDatagrams exitDatagrams;
 
     private @Nullable KnetParameters parameters;
     private boolean configured;
@@ -98,7 +99,7 @@ public final class Knet {
         ControlSender control = new ControlSender(localNodeId, crypto, below, statistics);
         mtuDiscovery = new PathMtuDiscovery(timers, log, hosts, crypto, control, selection, this::tellAbove);
         topology = new Topology(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
-        inquiries = new Inquiries(timers, log, hosts, control, selection);
+        inquiries = new Inquiries(timers, log, hosts, control, selection, above);
         replayedSilence = new ReplayedSilenceEviction(timers, hosts, inquiries, above);
         replayedIcmpEviction = new ReplayedIcmpEviction(timers, hosts, inquiries, replayedSilence);
         leases = new Leases(timers, hosts, control, inquiries);
@@ -106,6 +107,7 @@ public final class Knet {
         faults = new PeerFaults(timers, log, hosts);
         transmitter = new Transmitter(
                 localNodeId, log, hosts, crypto, compression, mtuDiscovery, heartbeat, selection, below, statistics);
+        exitDatagrams = new ExitDatagrams(localNodeId, hosts, crypto);
         inquiries.connect(transmitter::lastSeq);
         receiver = new Receiver(
                 localNodeId,
@@ -161,6 +163,7 @@ public final class Knet {
         configureCompression(old, next);
         selection.setMode(next.linkMode());
         mtuDiscovery.setRepeating(next.detection().fastRecovery());
+        inquiries.setOfLayout3(next.detection().isOfLayout3());
         inquiries.setOn(next.detection().fastRecovery());
         replayedSilence.configure(next.detection());
         inquiries.setDetectsDeafHosts(!next.detection().isOfLayout3());
@@ -284,6 +287,17 @@ public final class Knet {
     /** Sends the message of the last {@link #unicast} again, under its number: a host that has it already drops it. */
     public void repeatUnicast(int channel, int nodeId, byte[] buffer, int offset, int length) {
         transmitter.unicast(channel, nodeId, buffer, offset, length, true);
+    }
+
+    /**
+     * The datagrams that bring these hosts a message after this process has exited, in the order in which to send them. They are valid
+     * until the links or the key for sending change. Nothing is sent now.
+     *
+     * @param channel 0..31
+     * @param message at most 400 bytes, so that it fits one datagram on every path
+     */
+    public List<PreparedDatagram> prepareExitMessage(int channel, byte[] message, int[] hostIds) {
+        return exitDatagrams.prepare(channel, message, hostIds);
     }
 
     /** Something is missing: finds out now whether a link or a host has fallen silent. Does so ten times a second at most. */

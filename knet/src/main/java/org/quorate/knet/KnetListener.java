@@ -20,6 +20,11 @@ public interface KnetListener {
      */
     default void onDeparted(int hostId, String reason) {}
 
+    /** Whether the layer above still counts on this host, so that its lost links should return as fast as possible. Must change nothing. */
+    default boolean isAwaited(int hostId) {
+        return true;
+    }
+
     /** One link to one host went up or down. */
     void onLinkChanged(int hostId, int link, boolean up);
 

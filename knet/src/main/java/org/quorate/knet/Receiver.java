@@ -21,6 +21,9 @@ final class Receiver {
     /** Where a totem message names the node it is for, in the sender's byte order: 0 for all (spec 10 §12.6). */
     private static final int TARGET_NODE_OFFSET = 9;
 
+    /** Where it names its sender: 0 in a leave message (spec 20 §2.6). */
+    private static final int SENDER_NODE_OFFSET = 5;
+
     private static final int TOTEM_HEADER_BYTES = 13;
     private static final int TOTEM_CHANNEL = 0;
 
@@ -228,11 +231,12 @@ final class Receiver {
             statistics.rxCryptPackets++;
         }
         Host host = link.host;
-        if (host.lease.isIgnored || inquiries.isDeaf(link)) {
+        boolean isExitNotice = isExitNotice(packet);
+        if ((host.lease.isIgnored || inquiries.isDeaf(link)) && !isExitNotice) {
             debug("rx: Source host %d answers no ping. Discarding packet.", host.id);
             return;
         }
-        if (!host.reachable && !admitEarly(link)) {
+        if (!host.reachable && !admitEarly(link) && !isExitNotice) {
             debug("rx: Source host %d not reachable yet. Discarding packet.", host.id);
             return;
         }
@@ -251,6 +255,15 @@ final class Receiver {
         if (complete != SenderState.INCOMPLETE) {
             deliver(host, sender.message(), 0, complete);
         }
+    }
+
+    /** The ICMP errors of a process that has exited can take its links down before its exit notice arrives. */
+    private boolean isExitNotice(byte[] packet) {
+        return data.seq() == ExitDatagrams.SEQ
+                && data.fragments() == 1
+                && data.compress() == 0
+                && data.payloadLength() >= TOTEM_HEADER_BYTES
+                && Endian.LITTLE.getInt(packet, data.payloadOffset() + SENDER_NODE_OFFSET) == 0;
     }
 
     private boolean admitEarly(Link link) {

@@ -47,6 +47,31 @@ final class LinksTest {
     }
 
     @Test
+    void anExitMessageArrivesOnceAlthoughItsNumberWasJustUsed() {
+        List<Node> nodes = pair(VirtualNetwork.parameters(LinkMode.PASSIVE, VirtualNetwork.key(1), 1, 2));
+        Node sender = nodes.getFirst();
+        Node receiver = nodes.getLast();
+        network.runMillis(3_000);
+        byte[] message = new byte[45];
+        List<PreparedDatagram> prepared = sender.knet.prepareExitMessage(0, message, new int[] {1, 2});
+        for (int seq = 1; seq <= ExitDatagrams.SEQ + 10; seq++) {
+            sender.knet.unicast(0, 2, message, 0, message.length);
+        }
+        network.runMillis(1_000);
+        assertThat(receiver.messages).hasSize(ExitDatagrams.SEQ + 10);
+        receiver.messages.clear();
+
+        for (int round = 0; round < 3; round++) {
+            for (PreparedDatagram each : prepared) {
+                sender.send(each.link(), each.hostId(), each.bytes(), 0, each.bytes().length, each.bytes().length);
+            }
+            network.runMillis(1);
+        }
+
+        assertThat(receiver.messages).containsExactly(message);
+    }
+
+    @Test
     void aLinkWithoutAnswersHasAFirewallNamedOnce() {
         String warning = "no answer for 30 s: it is down or cut off, or a firewall drops UDP port 5405";
         Node a = pair(clear(1)).get(0);

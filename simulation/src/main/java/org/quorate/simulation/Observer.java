@@ -7,6 +7,7 @@ import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.ConfigurationChange;
+import org.quorate.totem.wire.MembJoin;
 
 /** Sees what the nodes of a run do, as it happens. Must not change the cluster from within a call. */
 public interface Observer {
@@ -42,6 +43,9 @@ public interface Observer {
 
     /** A packet of the ring protocol goes to the network, with the layout of spec 20 §2; valid only during the call. */
     default void onRingPacketSent(SimulatedNode node, byte[] packet, int offset, int length) {}
+
+    /** A join or a leave has arrived at the ring protocol, which may yet ignore it. */
+    default void onJoinReceived(SimulatedNode node, MembJoin join) {}
 
     /** An ordered packet is delivered; the messages that end in it follow. */
     default void onRingPacketDelivered(SimulatedNode node, byte[] packet, int offset, int length) {}

@@ -8,6 +8,7 @@ import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.ConfigurationChange;
+import org.quorate.totem.wire.MembJoin;
 
 /** Shows one run to several observers, in their order. */
 public final class Observers implements Observer {
@@ -71,6 +72,13 @@ public final class Observers implements Observer {
     public void onRingPacketSent(SimulatedNode node, byte[] packet, int offset, int length) {
         for (Observer observer : all) {
             observer.onRingPacketSent(node, packet, offset, length);
+        }
+    }
+
+    @Override
+    public void onJoinReceived(SimulatedNode node, MembJoin join) {
+        for (Observer observer : all) {
+            observer.onJoinReceived(node, join);
         }
     }
 

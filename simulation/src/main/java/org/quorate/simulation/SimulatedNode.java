@@ -28,10 +28,12 @@ import org.quorate.engine.StoredState;
 import org.quorate.engine.recording.FlightRecorder;
 import org.quorate.engine.recording.HostRecorder;
 import org.quorate.engine.recording.Recording;
+import org.quorate.knet.PreparedDatagram;
 import org.quorate.knet.SendError;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.RingObserver;
+import org.quorate.totem.wire.MembJoin;
 
 /**
  * One machine of a simulated cluster: a {@link Node} while it runs, and a disk that outlives it. Everything the node puts out is
@@ -40,6 +42,9 @@ import org.quorate.totem.RingObserver;
 public final class SimulatedNode implements NodeOutputs {
     /** As the daemon ends when its state cannot be written (spec 50 §2.1). */
     static final int STORE_FAILED_STATUS = 21;
+
+    /** When {@code exit-watcher.pl} sends its rounds, in ms after the exit. */
+    private static final int[] NOTICE_ROUNDS_MS = {0, 1, 3, 8, 28, 78};
 
     private final SimulatedCluster cluster;
     private final InnerState innerState = new InnerState();
@@ -74,6 +79,16 @@ public final class SimulatedNode implements NodeOutputs {
     private boolean isAddressed = true;
     private boolean isStopping;
     private int lastExitStatus = -1;
+
+    /** The exit notice of the process that runs, and that of the last one that exited with one. */
+    private List<PreparedDatagram> preparedNotice = List.of();
+
+    private List<PreparedDatagram> lastNotice = List.of();
+
+    /** Until when the firewall rejects what comes in, and what goes out; in virtual time. */
+    private long rejectsInputUntilNanos;
+
+    private long rejectsOutputUntilNanos;
 
     SimulatedNode(SimulatedCluster cluster, int position, SimulatedHost host, RandomSource seeds) {
         this.cluster = cluster;
@@ -233,17 +248,81 @@ public final class SimulatedNode implements NodeOutputs {
         }
     }
 
-    /** The process dies at once. Until it is started again its machine answers datagrams with "port unreachable". */
+    /**
+     * The process dies at once, and its machine sends the exit notice. Until the process is started again the machine answers datagrams with
+     * "port unreachable".
+     */
     public void crashProcess() {
+        announceExit();
+        crashProcessAndWatcher();
+    }
+
+    /** As {@link #crashProcess}, but nobody is left to send the exit notice; {@link #sendLastExitNotice} can do so later. */
+    public void crashProcessAndWatcher() {
+        lastNotice = preparedNotice.isEmpty() ? lastNotice : preparedNotice;
         node = null;
         forgetInputs();
         isRefusing = true;
         cluster.onEnd(this);
     }
 
+    /** As the real watcher, this sends nothing once the next process has the port. */
+    private void announceExit() {
+        List<PreparedDatagram> notice = preparedNotice;
+        if (notice.isEmpty()) {
+            return;
+        }
+        lastNotice = notice;
+        int exited = incarnation;
+        for (int millis : NOTICE_ROUNDS_MS) {
+            cluster.schedule(cluster.nowNanos() + millis * 1_000_000L, () -> {
+                if (exited == incarnation) {
+                    sendFromMachine(notice);
+                }
+            });
+        }
+    }
+
+    /** The exit notice of the last process that died leaves now, whatever runs on the machine: it is very late, or somebody replays it. */
+    public void sendLastExitNotice() {
+        sendFromMachine(lastNotice);
+    }
+
+    private void sendFromMachine(List<PreparedDatagram> datagrams) {
+        if (!isAddressed || cluster.nowNanos() < rejectsOutputUntilNanos) {
+            return;
+        }
+        for (PreparedDatagram datagram : datagrams) {
+            int to = cluster.positionOf(datagram.hostId());
+            byte[] bytes = datagram.bytes();
+            // A notice is smaller than any MTU.
+            boolean _ =
+                    cluster.network().send(cluster.nowNanos(), position, to, datagram.link(), bytes, 0, bytes.length);
+        }
+    }
+
+    /**
+     * The machine's firewall rejects the ring's datagrams with "port unreachable" for so long from now; 0 ends that.
+     *
+     * @param outgoing whether it also rejects what the process sends, which then fails with EPERM
+     */
+    public void reject(long nanos, boolean outgoing) {
+        if (nanos > 0 || isRejecting()) {
+            cluster.onFault();
+            cluster.schedule(cluster.nowNanos() + nanos, cluster::onFault);
+        }
+        rejectsInputUntilNanos = cluster.nowNanos() + nanos;
+        rejectsOutputUntilNanos = outgoing ? rejectsInputUntilNanos : 0;
+    }
+
+    /** Whether {@link #reject} is in effect. */
+    public boolean isRejecting() {
+        return cluster.nowNanos() < rejectsInputUntilNanos;
+    }
+
     /** Whether the machine answers this datagram with a refusal. */
     boolean refuses(IpAddress source) {
-        return isRefusing && isAddressed && refusals.allows(source, cluster.nowNanos());
+        return (isRefusing || isRejecting()) && isAddressed && refusals.allows(source, cluster.nowNanos());
     }
 
     /** A datagram of this node was refused by the machine at that address. */
@@ -252,6 +331,7 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     private void forgetInputs() {
+        preparedNotice = List.of();
         isRefusing = false;
         isPaused = false;
         isMuted = false;
@@ -355,7 +435,7 @@ public final class SimulatedNode implements NodeOutputs {
 
     void onArrival(int link, IpAddress source, int port, byte[] buffer, int length) {
         Node running = node;
-        if (running == null || running.isOver() || !isAddressed) {
+        if (running == null || running.isOver() || !isAddressed || isRejecting()) {
             return;
         }
         if (isPaused || isBusy()) {
@@ -459,6 +539,10 @@ public final class SimulatedNode implements NodeOutputs {
             refuse(link, hostId, SendError.UNREACHABLE, 0);
             return;
         }
+        if (cluster.nowNanos() < rejectsOutputUntilNanos) {
+            refuse(link, hostId, SendError.NOT_PERMITTED, 0);
+            return;
+        }
         int to = cluster.positionOf(hostId);
         for (int at = 0; at < length; at += segmentSize) {
             int piece = Math.min(segmentSize, length - at);
@@ -482,6 +566,13 @@ public final class SimulatedNode implements NodeOutputs {
                 input(running -> running.onSendError(now(), link, hostId, error, mtu, 1));
             }
         });
+    }
+
+    @Override
+    public void prepareExitNotice(List<PreparedDatagram> datagrams) {
+        if (!isMuted) {
+            preparedNotice = datagrams;
+        }
     }
 
     @Override
@@ -562,6 +653,7 @@ public final class SimulatedNode implements NodeOutputs {
         int ended = incarnation;
         cluster.schedule(cluster.nowNanos(), () -> {
             if (node != null && ended == incarnation) {
+                announceExit();
                 node = null;
                 forgetInputs();
                 cluster.onEnd(this);
@@ -604,6 +696,11 @@ public final class SimulatedNode implements NodeOutputs {
             if (!isMuted) {
                 cluster.observer().onRingPacketSent(SimulatedNode.this, packet, offset, length);
             }
+        }
+
+        @Override
+        public void onJoinReceived(MembJoin join) {
+            cluster.observer().onJoinReceived(SimulatedNode.this, join);
         }
 
         @Override

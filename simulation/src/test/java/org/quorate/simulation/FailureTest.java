@@ -131,11 +131,11 @@ class FailureTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 0", "1, 3, 0", "2, 2, 0", "1, 2, 300", "2, 3, 300"})
-    void icmpErrorsEvictNobodyBeforeTheTimeouts(int links, int victim, int talkMillis) {
+    void aProcessThatDiedIsEvictedOnItsExitNotice(int links, int victim, int talkMillis) {
         repeat(ClusterPlan.ofNodes(3).links(links), ring -> {
             ring.talk(talkMillis);
             ring.cluster.node(victim).crashProcess();
-            assertThat(ring.awaitQuorumWithout(victim)).isBetween(7300L, 8200L);
+            assertThat(ring.awaitQuorumWithout(victim)).isLessThanOrEqualTo(50);
         });
     }
 

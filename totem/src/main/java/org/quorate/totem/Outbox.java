@@ -52,6 +52,7 @@ final class Outbox {
         MembJoin join = new MembJoin();
         join.header.nodeId = ring.self;
         join.header.encapsulated = below.repair() == null ? 0 : MembJoin.OF_QUORATE;
+        join.incarnation = ring.incarnation;
         join.procList = ring.proc.toArray();
         join.failedList = ring.failed.toArray();
         sendJoin(join);

@@ -323,6 +323,7 @@ final class Recovery {
         log.debug("entering OPERATIONAL state.");
         logMembershipChange(left, joined);
         ring.leavers.clear();
+        ring.exited.clear();
         ring.state = TotemState.OPERATIONAL;
         ring.isInstalledByAll = false;
         ring.isFormedAgainAtOnce =

@@ -18,6 +18,9 @@ final class RingState {
     /** The number before the first message of a ring: 0, but for tests of the wrap. */
     int seqOrigin;
 
+    /** Identifies this process in its joins and in its exit notice; 0 if it takes no part in {@link ExitNotices}. */
+    long incarnation;
+
     /** Replaced by a reload. */
     TotemParameters parameters;
     /** OPERATIONAL before the start, too, though there is no ring. */
@@ -68,6 +71,9 @@ final class RingState {
 
     /** Nodes whose leave message was seen. */
     final NodeSet leavers = new NodeSet();
+
+    /** Members whose exit notice was seen. The log reports them as failed, unlike {@link #leavers}. */
+    final NodeSet exited = new NodeSet();
 
     /** All received up to: no message is missing here up to this number. */
     int aru;

@@ -55,6 +55,12 @@ final class RingTimers {
     private final Timer divergence;
     private final Timer statistics;
 
+    /** When the token timeout expires, or would have if this node had not begun to gather. */
+    private long tokenDeadlineNanos;
+
+    /** Whether the consensus timeout of this gather counts from {@link #tokenDeadlineNanos} at the earliest. */
+    private boolean isConsensusDeferred;
+
     RingTimers(Timers timers, RingState ring, Expiries expiries) {
         this.ring = ring;
         this.timers = timers;
@@ -87,6 +93,7 @@ final class RingTimers {
     /** Token loss and, with it, the warning. */
     void startTokenLoss() {
         start(tokenLoss, parameters().get(TOKEN_MS));
+        tokenDeadlineNanos = nowNanos() + parameters().get(TOKEN_MS) * NANOS_PER_MS;
         startTokenWarning();
     }
 
@@ -130,7 +137,19 @@ final class RingTimers {
     }
 
     void startConsensus() {
-        start(consensus, parameters().get(CONSENSUS_MS));
+        long deferredNanos = isConsensusDeferred ? Math.max(0, tokenDeadlineNanos - nowNanos()) : 0;
+        consensus.start(deferredNanos + parameters().get(CONSENSUS_MS) * NANOS_PER_MS);
+    }
+
+    /** Whether the token timeout has expired, or would have if this node had not begun to gather. */
+    boolean isTokenOverdue() {
+        return nowNanos() >= tokenDeadlineNanos;
+    }
+
+    /** Lets the consensus timeout of this gather expire when it would have if the token timeout had started the gather. */
+    void deferConsensus() {
+        isConsensusDeferred = true;
+        startConsensus();
     }
 
     /** Starts or stops the heartbeat after a token. */
@@ -175,6 +194,7 @@ final class RingTimers {
         join.cancel();
         joinDelay.cancel();
         consensus.cancel();
+        isConsensusDeferred = false;
     }
 
     void stopAll() {

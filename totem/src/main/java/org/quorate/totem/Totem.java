@@ -49,6 +49,7 @@ public final class Totem implements OrderedSender {
     private final Outbox outbox;
     private final LossGauge losses;
     private final Kin kin;
+    private final ExitNotices exitNotices;
     private final TokenWatch watch;
     private final FailedMerges failedMerges;
     private final Membership membership;
@@ -64,6 +65,7 @@ public final class Totem implements OrderedSender {
 
     private final OrfToken orfToken = new OrfToken();
     private final McastMessage mcast = new McastMessage();
+    private RingObserver observer = RingObserver.NONE;
     private QueueLevel queueLevel = QueueLevel.GOOD;
 
     /**
@@ -94,6 +96,7 @@ public final class Totem implements OrderedSender {
         outbox = new Outbox(ring, below, loopback, stats);
         losses = new LossGauge(below);
         kin = new Kin(ring, below);
+        exitNotices = new ExitNotices(ring);
         watch = new TokenWatch(ring, timers, below, outbox, losses);
         outbox.afterToken(watch::onSent);
         failedMerges = new FailedMerges(ring, ringTimers, this.log);
@@ -142,12 +145,32 @@ public final class Totem implements OrderedSender {
 
     /** Shows one observer what this end of the ring sends and delivers from now on. */
     public void observe(RingObserver observer) {
+        this.observer = observer;
         outbox.observe(observer);
         ordering.observe(observer);
         configurations.observe(observer);
     }
 
     // ------------------------------------------------------------- life cycle
+
+    /**
+     * Makes this node take part in exit notices (docs/failures.md#crashed). Call it before {@link #start}.
+     *
+     * @param incarnation a random number, not 0, that no other process of this node has had
+     */
+    public void setIncarnation(long incarnation) {
+        ring.incarnation = incarnation;
+    }
+
+    /** The message that tells the {@link #committedMembers} that this process has exited. It changes with {@link #ringId}. */
+    public byte[] exitNotice() {
+        return exitNotices.encodeOwn();
+    }
+
+    /** The members of the ring that {@link #ringId} names, which may not be installed yet. */
+    public int[] committedMembers() {
+        return ring.newMembers.toArray();
+    }
 
     /** The interface is up: the node begins to look for others. */
     public void start() {
@@ -226,9 +249,9 @@ public final class Totem implements OrderedSender {
         membership.isolate();
     }
 
-    /** Whether the leave message of a node has arrived since the last ring; still valid while the next configuration is delivered. */
+    /** Whether the leave message or exit notice of a node has arrived since the last ring; still valid while the next configuration is delivered. */
     public boolean hasSentLeave(int nodeId) {
-        return ring.leavers.contains(nodeId);
+        return ring.leavers.contains(nodeId) || ring.exited.contains(nodeId);
     }
 
     private boolean isRunning() {
@@ -449,6 +472,7 @@ public final class Totem implements OrderedSender {
             case MEMB_JOIN -> {
                 MembJoin join = new MembJoin();
                 if (isValid(type, join.decode(buffer, offset, length, order))) {
+                    observer.onJoinReceived(join);
                     onJoin(join);
                 }
             }
@@ -576,6 +600,11 @@ public final class Totem implements OrderedSender {
             stats.rxMsgDropped++;
             return;
         }
+        if (join.isExitNotice() && ring.incarnation != 0) {
+            onExitNotice(join);
+            return;
+        }
+        exitNotices.onJoin(join);
         kin.onJoin(join);
         if (pauses.isStaleInput() && !join.isLeave()) {
             long pauseMs = pauses.takePauseMs();
@@ -608,6 +637,23 @@ public final class Totem implements OrderedSender {
                     membership.enterGather(GatherReason.JOIN_IN_RECOVERY);
                 }
             }
+        }
+    }
+
+    /**
+     * Evicts the process that has exited, and leaves the timeouts of all other members as they were. If a living member is cut off at the
+     * same time, an earlier consensus timeout would evict it while it still has quorum, and a later one would let it keep quorum longer.
+     */
+    private void onExitNotice(MembJoin notice) {
+        if (!exitNotices.isAboutMember(notice) || ringTimers.isTokenOverdue()) {
+            log.debug("Ignoring a late exit notice of node %s", Integer.toUnsignedString(notice.systemFrom));
+            return;
+        }
+        ring.exited.add(notice.systemFrom);
+        giveUp(notice.systemFrom, "has exited, as its machine reports");
+        // Another member's join may have brought the news first.
+        if (ring.state == TotemState.GATHER && ring.failed.contains(notice.systemFrom)) {
+            ringTimers.deferConsensus();
         }
     }
 

@@ -150,7 +150,7 @@ public final class LocalNode {
         return daemon.destroy() && ended(daemon, patience);
     }
 
-    /** SIGKILL: the node is gone without a word to the others. */
+    /** SIGKILL. The daemon's exit watcher tells the others. */
     public static boolean kill(ProcessHandle daemon, Duration patience) throws InterruptedException {
         return daemon.destroyForcibly() && ended(daemon, patience);
     }

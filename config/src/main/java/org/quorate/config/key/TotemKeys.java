@@ -242,7 +242,8 @@ public final class TotemKeys {
 
     public static final Key FAST_FAILOVER = TOTEM.text("fast_failover")
             .flag(true)
-            .means("Quorate's own, with knet: a node whose machine says that its process is gone is given up at once");
+            .means(
+                    "Quorate's own, with knet: the machine announces a crash of the daemon, and the other nodes evict it at once");
 
     public static final Key SILENCE_TIMEOUT_MS = TOTEM.millis("silence_timeout")
             .byDefault(0)

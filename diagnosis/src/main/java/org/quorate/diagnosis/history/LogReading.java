@@ -50,7 +50,10 @@ public final class LogReading {
     private void read(LogLine line) {
         String text = line.text().strip();
         if (text.startsWith("A processor failed")) {
-            cause = text.contains("is gone") ? "gone" : text.contains("node ") ? "silent" : "token-timeout";
+            // "is gone" is what earlier releases logged for a crash
+            cause = text.contains("has exited") || text.contains("is gone")
+                    ? "gone"
+                    : text.contains("node ") ? "silent" : "token-timeout";
         } else if (text.startsWith("Failed to receive the leave message")) {
             leftWithoutAWord();
         } else if (!readRing(line.atMs(), text) && !readLink(line.atMs(), text) && !readOther(line.atMs(), text)) {

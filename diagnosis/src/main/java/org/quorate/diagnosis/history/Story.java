@@ -176,7 +176,7 @@ public final class Story {
         String members = names(nodes.stream());
         String others = names(nodes.stream().filter(id -> !joined.contains(id)));
         String why = switch (cause(group)) {
-            case "gone" -> ", whose engine had ended without a word";
+            case "gone" -> ", whose daemon had crashed";
             case "silent" -> ", which had answered nothing for too long";
             case "token-timeout" -> ", after the token was lost";
             case "failure" -> ", which had failed";

@@ -1,5 +1,6 @@
 package org.quorate.engine.recording;
 
+import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
@@ -9,6 +10,7 @@ import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.NodeOutputs;
 import org.quorate.engine.ReloadAnswer;
+import org.quorate.knet.PreparedDatagram;
 import org.quorate.services.framework.ServiceId;
 
 /** Sums up what a node puts out, and keeps what the world answers to it. */
@@ -96,6 +98,12 @@ final class RecordedOutputs implements NodeOutputs {
             noteFailure(e);
             throw e;
         }
+    }
+
+    /** Not part of the digest: it takes effect only after the last input. */
+    @Override
+    public void prepareExitNotice(List<PreparedDatagram> datagrams) {
+        outputs.prepareExitNotice(datagrams);
     }
 
     @Override

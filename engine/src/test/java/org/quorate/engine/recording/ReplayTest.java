@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,6 @@ import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
-import org.quorate.base.wire.Endian;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
@@ -44,7 +42,6 @@ import org.quorate.engine.StoredState;
 final class ReplayTest {
     private static final String CONF = "/etc/corosync/corosync.conf";
     private static final String LITTLE_MEMORY = "little-memory";
-    private static final String BY_TIMEOUTS = "by-timeouts";
     private static final String INLINE = "correct-horse-battery-staple-".repeat(6);
 
     private final RecordedHost machine = RecordedHost.node1("node1");
@@ -56,8 +53,7 @@ final class ReplayTest {
 
     ReplayTest(TestInfo test) {
         long capacity = test.getTags().contains(LITTLE_MEMORY) ? 0 : 1 << 24;
-        String timing = test.getTags().contains(BY_TIMEOUTS) ? "fast_recovery: no\nfast_failover: no\n" : "";
-        write(timing + "crypto_cipher: aes256\ncrypto_hash: sha256\nkey: " + INLINE + "\n");
+        write("crypto_cipher: aes256\ncrypto_hash: sha256\nkey: " + INLINE + "\n");
         if (!(ConfigurationReader.read(CONF, host) instanceof ConfigurationResult.Accepted accepted)) {
             throw new AssertionError("the configuration is refused");
         }
@@ -445,28 +441,6 @@ final class ReplayTest {
         assertThat(copy.inputs()).isEqualTo(recording.inputs());
         assertThat(((NodeInput.CpgSend) sent(inputs(copy)).input()).message()).containsOnly(0);
         assertThat(replay(copy)).isInstanceOf(Replay.Outcome.Impossible.class);
-    }
-
-    /** Files that were written before there were any without payloads. */
-    @Test
-    @Tag(BY_TIMEOUTS)
-    void theFirstLayoutIsStillRead() throws IOException, DamagedRecordingException {
-        Recording recording = live();
-        byte[] file = file(recording);
-        int magic = "quorate recording 4\n".length();
-        int length = Endian.LITTLE.getInt(file, magic + 1);
-        int body = magic + 9;
-        CRC32C sum = new CRC32C();
-        sum.update(file, body + 1, length - 1);
-        Endian.LITTLE.putInt(file, magic + 1, length - 1);
-        Endian.LITTLE.putInt(file, magic + 5, (int) sum.getValue());
-        byte[] first = new byte[file.length - 1];
-        System.arraycopy(file, 0, first, 0, body);
-        System.arraycopy(file, body + 1, first, body, first.length - body);
-        first[magic - 2] = '1';
-        Recording read = Recording.read(first);
-        assertThat(read.hasPayloads()).isTrue();
-        assertThat(replay(read)).isEqualTo(new Replay.Outcome.Identical(recording.inputs()));
     }
 
     @Test

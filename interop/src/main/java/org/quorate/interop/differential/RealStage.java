@@ -103,6 +103,7 @@ final class RealStage implements Stage {
                 cluster.node(id).loseState();
             }
             case Action.ExpectedVotes(int votes, int id) -> cluster.node(id).setExpectedVotes(votes);
+            case Action.Reject ignored -> throw refused(action);
             case Action.SlowCpu ignored -> throw refused(action);
             case Action.ClockDrift ignored -> throw refused(action);
             case Action.DiskFault ignored -> throw refused(action);
@@ -126,8 +127,13 @@ final class RealStage implements Stage {
     private void apply(Action.NodeVerb verb, int id) {
         ClusterNode node = cluster.node(id);
         switch (verb) {
-            case KILL, CRASH -> {
+            case CRASH -> {
                 paused.remove(id);
+                node.kill();
+            }
+            case KILL, KILLALL -> {
+                paused.remove(id);
+                node.killWatcher();
                 node.kill();
             }
             case START -> node.start();
@@ -140,7 +146,7 @@ final class RealStage implements Stage {
                 node.resume();
                 paused.remove(id);
             }
-            case IFDOWN, IFUP -> throw refused(new Action.OfNode(verb, id));
+            case IFDOWN, IFUP, ANNOUNCE -> throw refused(new Action.OfNode(verb, id));
         }
     }
 

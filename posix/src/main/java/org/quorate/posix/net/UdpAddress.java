@@ -56,6 +56,11 @@ public final class UdpAddress {
         return port;
     }
 
+    /** A copy of the {@code sockaddr_in} or {@code sockaddr_in6}, for another process of this machine. */
+    public byte[] toSockaddr() {
+        return sockaddr.clone();
+    }
+
     int sockaddrLength() {
         return sockaddr.length;
     }

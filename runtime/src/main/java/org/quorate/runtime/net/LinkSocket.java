@@ -1,5 +1,6 @@
 package org.quorate.runtime.net;
 
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.knet.DatagramSender;
 import org.quorate.knet.SendError;
@@ -88,6 +89,11 @@ final class LinkSocket implements AutoCloseable {
 
     void setPeers(PeerAddresses newPeers) {
         peers = newPeers;
+    }
+
+    @Nullable
+    UdpAddress addressOf(int hostId) {
+        return peers.of(hostId);
     }
 
     int hostAt(IpAddress address) {

@@ -220,6 +220,20 @@ public final class LinkSockets implements AutoCloseable {
         }
     }
 
+    /** The two ends of a link to one host. */
+    public record Route(UdpAddress local, UdpAddress peer) {}
+
+    /** Where {@link #send} would send; {@code null} if the link has no open socket for this host. */
+    public @Nullable Route route(int link, int hostId) {
+        for (LinkSocket socket : sockets) {
+            UdpAddress peer = socket.link() == link ? socket.addressOf(hostId) : null;
+            if (peer != null) {
+                return new Route(socket.local(), peer);
+            }
+        }
+        return null;
+    }
+
     /** Lets everything collected leave, then tells the node of what did not, until there is nothing more to do. */
     public void flush() throws PosixException {
         for (int round = 0; round < MAX_FLUSH_ROUNDS; round++) {

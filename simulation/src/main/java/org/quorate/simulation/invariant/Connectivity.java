@@ -10,10 +10,10 @@ import org.quorate.simulation.SimulatedNode;
 final class Connectivity {
     private Connectivity() {}
 
-    /** Whether each path either is cut or delivers every datagram in order, and no node is paused. */
+    /** Whether each path either is cut or delivers every datagram in order, and no node is paused or rejects datagrams. */
     static boolean isSteady(SimulatedCluster cluster) {
         for (SimulatedNode from : cluster.nodes()) {
-            if (from.isPaused()) {
+            if (from.isPaused() || from.isRejecting()) {
                 return false;
             }
             for (SimulatedNode to : cluster.nodes()) {

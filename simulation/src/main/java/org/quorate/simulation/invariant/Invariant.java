@@ -46,6 +46,9 @@ abstract class Invariant {
     /** A join or a leave goes out. */
     void onJoinSent(Processor process, MembJoin join) {}
 
+    /** A join or a leave arrives. */
+    void onJoinReceived(Processor process, MembJoin join) {}
+
     /** A commit token goes out, new or again. */
     void onCommitTokenSent(Processor process, CommitToken token) {}
 

@@ -44,6 +44,7 @@ public final class Invariants implements Observer {
             new TransitionalSets(),
             new Consensus(),
             new MembershipAgreement(),
+            new NoEarlyEviction(),
             new RingIdMonotonicity(),
             new TokenUniqueness(),
             new FlowControlBounds(),
@@ -155,6 +156,14 @@ public final class Invariants implements Observer {
             case MEMB_MERGE_DETECT, TOKEN_HOLD_CANCEL -> {
                 // they promise nothing
             }
+        }
+    }
+
+    @Override
+    public void onJoinReceived(SimulatedNode node, MembJoin join) {
+        Processor process = process(node);
+        if (process != null) {
+            all.forEach(invariant -> invariant.onJoinReceived(process, join));
         }
     }
 

@@ -200,8 +200,12 @@ public sealed interface Action {
     enum NodeVerb {
         /** The machine loses power. */
         KILL,
-        /** The process dies. Its machine goes on, and refuses what comes for it. */
+        /** The process dies. Its machine goes on, sends the exit notice, and refuses what comes for the process. */
         CRASH,
+        /** As {@link #CRASH}, but the exit watcher dies, too, so no notice is sent. */
+        KILLALL,
+        /** The exit notice of its last dead process is sent now: late, or as a replay. */
+        ANNOUNCE,
         /** The process starts, with what is on the disk. */
         START,
         /** The process is stopped in good order. */
@@ -234,6 +238,12 @@ public sealed interface Action {
                         node.crashProcess();
                     }
                 }
+                case KILLALL -> {
+                    if (node.isRunning()) {
+                        node.crashProcessAndWatcher();
+                    }
+                }
+                case ANNOUNCE -> node.sendLastExitNotice();
                 case START -> {
                     if (!node.isRunning()) {
                         node.start();
@@ -258,6 +268,19 @@ public sealed interface Action {
         @Override
         public String text() {
             return verb.word() + " " + nodeId;
+        }
+    }
+
+    /** A node's firewall rejects incoming datagrams for so long, and outgoing ones if asked to. */
+    record Reject(int nodeId, long nanos, boolean outgoing) implements Action {
+        @Override
+        public void apply(ScenarioRun run) {
+            run.cluster().node(nodeId).reject(nanos, outgoing);
+        }
+
+        @Override
+        public String text() {
+            return "reject " + nodeId + " for " + Quantities.duration(nanos) + (outgoing ? " both ways" : "");
         }
     }
 
@@ -523,6 +546,7 @@ public sealed interface Action {
                 node.slowCpu(0);
                 node.driftClock(0);
                 node.setAddressed(true);
+                node.reject(0, false);
                 node.disk().setFault(SimulatedDisk.Fault.NONE);
                 if (node.isPaused()) {
                     node.resume();

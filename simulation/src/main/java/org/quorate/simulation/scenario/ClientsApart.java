@@ -12,6 +12,7 @@ import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.device.QuorumDevices;
 import org.quorate.simulation.files.FileSystems;
 import org.quorate.totem.ConfigurationChange;
+import org.quorate.totem.wire.MembJoin;
 
 /** Shows what comes to clients of file systems to these, what comes to other clients to the other observers, and the rest to all. */
 final class ClientsApart implements Observer {
@@ -93,6 +94,11 @@ final class ClientsApart implements Observer {
     @Override
     public void onRingPacketSent(SimulatedNode node, byte[] packet, int offset, int length) {
         others.onRingPacketSent(node, packet, offset, length);
+    }
+
+    @Override
+    public void onJoinReceived(SimulatedNode node, MembJoin join) {
+        others.onJoinReceived(node, join);
     }
 
     @Override

@@ -140,6 +140,7 @@ public final class RandomScenario {
             };
         }
         steps.add(new Step(atMillis * MS, oneWayNowAndThen(action, atMillis)));
+        FalseCrashSigns.follow(steps, setup, profile);
     }
 
     /** In the place of a third of all partitions, one node cannot send or cannot receive. The time of the step, which is random, decides. */

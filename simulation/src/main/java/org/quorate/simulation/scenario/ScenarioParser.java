@@ -35,12 +35,15 @@ public final class ScenarioParser {
             "mtu",
             "kill",
             "crash",
+            "killall",
+            "announce",
             "start",
             "leave",
             "pause",
             "resume",
             "ifdown",
             "ifup",
+            "reject",
             "slow",
             "drift",
             "disk",
@@ -192,10 +195,22 @@ public final class ScenarioParser {
             }
             case "device" -> DeviceActions.readOfDevice(line, nodes());
             case "qnetd" -> DeviceActions.readOfServer(line, nodes());
+            case "reject" -> reject(line);
             case "check" -> new Action.Check(condition(line));
             case "slow", "drift", "disk", "client", "files", "expect", "rekey", "impostor" -> machineAction(verb, line);
             default -> pathAction(verb, line);
         };
+    }
+
+    private Action reject(LineReader line) throws ScenarioSyntaxException {
+        int node = line.node(nodes());
+        line.expect("for");
+        long nanos = line.duration("a time");
+        boolean outgoing = line.accept("both");
+        if (outgoing) {
+            line.expect("ways");
+        }
+        return new Action.Reject(node, nanos, outgoing);
     }
 
     private Action pathAction(String verb, LineReader line) throws ScenarioSyntaxException {

@@ -142,6 +142,7 @@ public final class Shrinker {
                 yield groups.isEmpty() ? null : new Action.Partition(groups);
             }
             case Action.OfNode of -> of.nodeId() == nodeId ? null : of;
+            case Action.Reject of -> of.nodeId() == nodeId ? null : of;
             case Action.SlowCpu of -> of.nodeId() == nodeId ? null : of;
             case Action.ClockDrift of -> of.nodeId() == nodeId ? null : of;
             case Action.DiskChange of -> of.nodeId() == nodeId ? null : of;

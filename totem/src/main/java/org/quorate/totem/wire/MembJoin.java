@@ -11,7 +11,10 @@ import org.quorate.base.wire.Endian;
  * 21 u32 failed_list_entries f
  * 25 u64 ring_seq
  * 33 p × u32 proc_list, f × u32 failed_list
+ * .. u64 incarnation, only if it is not 0
  * </pre>
+ *
+ * <p>The incarnation is Quorate's addition. corosync does not send it and ignores bytes behind the lists.
  */
 public final class MembJoin {
     /** Most processors of a cluster, so of each list. */
@@ -30,13 +33,16 @@ public final class MembJoin {
     private static final int LISTS_AT = 33;
 
     /** Largest join we send, in bytes. */
-    public static final int MAX_BYTES = LISTS_AT + 2 * MAX_PROCESSORS * 4;
+    public static final int MAX_BYTES = LISTS_AT + 2 * MAX_PROCESSORS * 4 + Long.BYTES;
 
     public final Header header = new Header();
     public int systemFrom;
     public long ringSeq;
     public int[] procList = {};
     public int[] failedList = {};
+
+    /** The random number that identifies the sender's process; 0 if it has none. */
+    public long incarnation;
 
     public Verdict decode(byte[] buffer, int offset, int length, Endian order) {
         if (length < LISTS_AT) {
@@ -55,6 +61,8 @@ public final class MembJoin {
         ringSeq = order.getLong(buffer, offset + RING_SEQ_AT);
         procList = decodeList(buffer, offset + LISTS_AT, procCount, order);
         failedList = decodeList(buffer, offset + LISTS_AT + 4 * procCount, failedCount, order);
+        int end = LISTS_AT + 4 * (procCount + failedCount);
+        incarnation = length == end + Long.BYTES ? order.getLong(buffer, offset + end) : 0;
         return Verdict.VALID;
     }
 
@@ -67,11 +75,21 @@ public final class MembJoin {
         le.putInt(buffer, offset + FAILED_COUNT_AT, failedList.length);
         le.putLong(buffer, offset + RING_SEQ_AT, ringSeq);
         int at = encodeList(buffer, offset + LISTS_AT, procList);
-        return encodeList(buffer, at, failedList) - offset;
+        at = encodeList(buffer, at, failedList);
+        if (incarnation != 0) {
+            le.putLong(buffer, at, incarnation);
+            at += Long.BYTES;
+        }
+        return at - offset;
     }
 
     public boolean isLeave() {
         return header.nodeId == 0;
+    }
+
+    /** Whether this is a leave message that the sender's machine sent after the process had exited. Only those name an incarnation. */
+    public boolean isExitNotice() {
+        return isLeave() && incarnation != 0;
     }
 
     private static int[] decodeList(byte[] buffer, int offset, int count, Endian order) {

@@ -1,0 +1,150 @@
+package org.quorate.daemon;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.Level;
+import org.quorate.base.log.Log;
+import org.quorate.base.log.Subsystem;
+import org.quorate.knet.PreparedDatagram;
+import org.quorate.posix.PosixException;
+import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.runtime.net.LinkSockets;
+
+/**
+ * Keeps the exit notice in a file, and starts the process that sends it when this one has exited (docs/failures.md#crashed).
+ *
+ * <p>The file lies beside the pid file and has mode 0600, for whoever can read it can evict this node. It has a line for each datagram: the
+ * local socket address, the peer's and the datagram, each in hexadecimal. Each process makes a new file and locks it with flock(2) before it
+ * writes a notice. The kernel releases that lock when the last thread has exited, and {@code exit-watcher.pl} sends nothing without it.
+ */
+final class ExitWatcher {
+    private static final String SCRIPT = "exit-watcher.pl";
+    private static final String SUFFIX = ".exit";
+
+    private final Path path;
+    private final ExclusiveLock lock;
+    private final RandomAccessFile file;
+    private final Process process;
+    private final Log log;
+    private boolean isEmpty = true;
+    private volatile boolean isClosed;
+
+    private ExitWatcher(Path path, ExclusiveLock lock, RandomAccessFile file, Process process, Log log) {
+        this.path = path;
+        this.lock = lock;
+        this.file = file;
+        this.process = process;
+        this.log = log;
+    }
+
+    /**
+     * Starts the watcher. The caller holds the lock of the pid file, so no other daemon uses the file beside it.
+     *
+     * @return {@code null}, after a warning, if there can be no watcher; the node works without one
+     */
+    static @Nullable ExitWatcher start(Path pidFile, Log log) {
+        Path path = Path.of(pidFile.toAbsolutePath() + SUFFIX);
+        try {
+            // The watcher of an earlier process may still wait for the old file, and must never find this process's
+            // notice in it.
+            Files.deleteIfExists(path);
+            ExclusiveLock lock = ExclusiveLock.open(path);
+            try {
+                int errno = lock.tryLock();
+                if (errno != 0) {
+                    throw new PosixException("flock " + path, errno);
+                }
+                Process process = startProcess(path);
+                ExitWatcher watcher =
+                        new ExitWatcher(path, lock, new RandomAccessFile(path.toFile(), "rw"), process, log);
+                var _ = process.onExit().thenRun(watcher::onWatcherExit);
+                return watcher;
+            } catch (IOException e) {
+                lock.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            warn(log, "The exit watcher cannot be started: " + e.getMessage());
+            return null;
+        }
+    }
+
+    /** The script goes in by standard input, so that it need not be a file, and the jar may be replaced while it waits. */
+    private static Process startProcess(Path path) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder("perl", "-", "wait", path.toString())
+                .directory(new File("/"))
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().clear();
+        try (InputStream script = ExitWatcher.class.getResourceAsStream(SCRIPT)) {
+            if (script == null) {
+                throw new FileNotFoundException(SCRIPT + " is missing in the daemon's jar");
+            }
+            Process process = builder.start();
+            try (OutputStream input = process.getOutputStream()) {
+                script.transferTo(input);
+            }
+            return process;
+        }
+    }
+
+    /** Replaces the notice. A process that dies meanwhile leaves none, or some whole lines of the new one. */
+    void update(List<PreparedDatagram> datagrams, LinkSockets sockets) {
+        HexFormat hex = HexFormat.of();
+        StringBuilder lines = new StringBuilder();
+        for (PreparedDatagram datagram : datagrams) {
+            LinkSockets.Route route = sockets.route(datagram.link(), datagram.hostId());
+            if (route != null) {
+                hex.formatHex(lines, route.local().toSockaddr()).append(' ');
+                hex.formatHex(lines, route.peer().toSockaddr()).append(' ');
+                hex.formatHex(lines, datagram.bytes()).append('\n');
+            }
+        }
+        try {
+            file.setLength(0);
+            isEmpty = lines.isEmpty();
+            file.write(lines.toString().getBytes(US_ASCII));
+        } catch (IOException e) {
+            warn(log, "The exit notice cannot be written to " + path + ": " + e.getMessage());
+        }
+    }
+
+    /** Removes the file and ends the watcher, unless there is a notice: then the lock must stay until this process has exited. */
+    void closeIfWithdrawn() {
+        isClosed = true;
+        if (!isEmpty) {
+            return;
+        }
+        try (file) {
+            Files.deleteIfExists(path);
+        } catch (IOException e) {
+            log.log(Subsystem.MAIN, Level.WARNING, "%s cannot be removed: %s", path, String.valueOf(e.getMessage()));
+        }
+        lock.close();
+    }
+
+    private void onWatcherExit() {
+        if (!isClosed) {
+            warn(log, "The exit watcher has ended with status " + process.exitValue());
+        }
+    }
+
+    private static void warn(Log log, String problem) {
+        log.log(
+                Subsystem.MAIN,
+                Level.WARNING,
+                "%s. If this daemon crashes, the other nodes may notice it only by their timeouts",
+                problem);
+    }
+}

@@ -1,0 +1,44 @@
+package org.quorate.engine;
+
+import java.util.List;
+import org.quorate.base.RandomSource;
+import org.quorate.totem.Totem;
+
+/** Hands the machine a new exit notice whenever the ring, the links or the key have changed (docs/failures.md#crashed). */
+final class ExitNoticePublisher {
+    private final KnetNetwork network;
+    private final Totem totem;
+    private final RandomSource random;
+    private final NodeOutputs outputs;
+    private long ringSeq;
+    private int networkChanges;
+    private boolean isActive;
+
+    ExitNoticePublisher(KnetNetwork network, Totem totem, RandomSource random, NodeOutputs outputs) {
+        this.network = network;
+        this.totem = totem;
+        this.random = random;
+        this.outputs = outputs;
+    }
+
+    /** Draws this process's incarnation, before totem starts. */
+    void start() {
+        totem.setIncarnation(random.nextLong() | 1);
+        isActive = true;
+    }
+
+    /** For the end of each input, so the ring sequence in the notice is on the disk already and no later process can have it again. */
+    void update() {
+        if (isActive && (ringSeq != totem.ringId().seq() || networkChanges != network.changes())) {
+            ringSeq = totem.ringId().seq();
+            networkChanges = network.changes();
+            outputs.prepareExitNotice(network.prepareExitNotice(totem.exitNotice(), totem.committedMembers()));
+        }
+    }
+
+    /** Withdraws the notice, because the node has sent its leave message itself. */
+    void stop() {
+        isActive = false;
+        outputs.prepareExitNotice(List.of());
+    }
+}

@@ -1,0 +1,265 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.interop.Kind.QUORATE;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The exit notice of docs/failures.md on real processes. Node 3 is the one that exits. The token timeout is longer than any wait here, so a
+ * ring without node 3 can only come from its notice.
+ */
+class ExitNoticeTest extends InteropTest {
+    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final String REASON = "node 3 has exited, as its machine reports.";
+    private static final Path SCRIPT = Path.of("../daemon/src/main/resources/org/quorate/daemon/exit-watcher.pl");
+    private static final RingSettings RING = RingSettings.quick()
+            .withCrypto("nss", "aes256", "sha256")
+            .with("token", "60000")
+            .with("token_retransmit", "1000")
+            .with("hold", "200")
+            .withHeartbeats(400, 2000);
+
+    @ParameterizedTest(name = "peers: {0}")
+    @EnumSource(Kind.class)
+    void aKilledDaemonIsEvictedAndItsNoticeDoesNotEvictTheNextOne(Kind peers) throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice", RING, peers, peers, QUORATE)) {
+            form(cluster);
+            List<CpgClient> survivors = cluster.joinGroup("exit", 1, 2);
+            survivors.forEach(client -> client.send(200, List.of(20, 3000), 200));
+            List<byte[]> captured = notice(cluster);
+
+            cluster.node(3).kill();
+
+            cluster.awaitRing(LIMIT, 1, 2);
+            Streams.awaitDelivered(survivors, 400, LIMIT);
+            Streams.assertEqual(survivors);
+            if (peers == QUORATE) {
+                assertThat(cluster.nodes().stream().flatMap(node -> node.log().linesWith("A processor failed")))
+                        .isNotEmpty()
+                        .allMatch(line -> line.endsWith(REASON));
+            } else {
+                assertThat(cluster.node(1).log().linesWith("Failed to receive the leave"))
+                        .isEmpty();
+            }
+
+            cluster.node(3).loseState();
+            cluster.node(3).start();
+            Membership again = cluster.awaitRingOfAll(LIMIT);
+            replay(cluster, captured);
+            assertUnchanged(cluster, again);
+        }
+    }
+
+    /** The ring sequences begin again, so only the incarnation tells the old notice from a new one. corosync does not read it. */
+    @Tag("soak")
+    @ParameterizedTest(name = "peers: {0}")
+    @EnumSource(Kind.class)
+    void afterAllStateWasWipedOnlyCorosyncBelievesAReplay(Kind peers) throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice-wiped", RING, peers, peers, QUORATE)) {
+            form(cluster);
+            for (int i = 0; i < 3; i++) {
+                long seq = cluster.awaitRingOfAll(LIMIT).seq();
+                forceGather(cluster.node(3));
+                Deadline.in(LIMIT)
+                        .await("a new ring", () -> cluster.awaitRingOfAll(LIMIT).seq() > seq);
+            }
+            long oldSeq = cluster.awaitRingOfAll(LIMIT).seq();
+            List<byte[]> captured = notice(cluster);
+            for (ClusterNode node : cluster.nodes()) {
+                node.shutDown();
+                node.loseState();
+                Files.delete(node.directory().resolve("corosync.log"));
+            }
+            Membership fresh = form(cluster);
+            assertThat(fresh.seq()).isLessThanOrEqualTo(oldSeq);
+
+            replay(cluster, captured);
+
+            if (peers == QUORATE) {
+                assertUnchanged(cluster, fresh);
+            } else {
+                awaitEviction(cluster, 0);
+            }
+        }
+    }
+
+    /** Node 2 is stopped, which keeps node 1 in its gather. corosync checks the ring sequence of a join only outside of a gather. */
+    @Tag("soak")
+    @ParameterizedTest(name = "peers: {0}")
+    @EnumSource(Kind.class)
+    void duringAGatherOnlyCorosyncBelievesAReplay(Kind peers) throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice-gather", RING, peers, peers, QUORATE)) {
+            form(cluster);
+            List<byte[]> captured = notice(cluster);
+            cluster.node(3).kill();
+            cluster.awaitRing(LIMIT, 1, 2);
+            cluster.node(3).start();
+            Membership again = cluster.awaitRingOfAll(LIMIT);
+            cluster.awaitLinks(LIMIT, List.of(0));
+
+            cluster.node(2).pause();
+            forceGather(cluster.node(1));
+            assertThat(cluster.faults().inject(3, 1, captured)).isEqualTo(captured.size());
+            cluster.node(2).resume();
+
+            if (peers == QUORATE) {
+                Deadline.in(LIMIT)
+                        .await("a new ring", () -> cluster.awaitRingOfAll(LIMIT).seq() > again.seq());
+                assertThat(Histories.after(cluster.node(1), again))
+                        .allMatch(ring -> ring.members().contains(3));
+            } else {
+                awaitEviction(cluster, 1);
+            }
+        }
+    }
+
+    @Test
+    void nothingIsSentWhileTheDaemonLivesAndAReloadedKeyIsUsed() throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice-alive", RING.withDebug(), QUORATE, QUORATE, QUORATE)) {
+            Membership before = form(cluster);
+            ClusterNode node = cluster.node(3);
+            Path file = noticeFile(cluster);
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-------");
+            String notice = Files.readString(file);
+
+            node.pause();
+            assertThat(sendNow(node, file).stderr()).isEmpty();
+            Path unlocked = Files.writeString(file.resolveSibling("copy.exit"), notice);
+            assertThat(sendNow(node, unlocked).stderr()).contains("not sent (a daemon has the port)");
+            node.resume();
+            assertThat(new Command(node.daemonCommand()).run().succeeded()).isFalse();
+            assertThat(node.log().linesWith("Another Corosync instance is already running"))
+                    .hasSize(1);
+            assertThat(file).hasContent(notice);
+            assertUnchanged(cluster, before);
+
+            cluster.rewriteAll(RING.withDebug(), Cluster.authkey(2));
+            assertThat(node.run("corosync-cfgtool", "-R").succeeded()).isTrue();
+            Deadline.in(LIMIT)
+                    .await(
+                            "the old key to be gone",
+                            () -> cluster.nodes().stream()
+                                    .allMatch(each -> each.log()
+                                                    .linesWith("Crypto reconfiguration phase 2")
+                                                    .count()
+                                            == 1));
+
+            // as 'systemctl kill' and then ExecStopPost= do
+            node.killWatcher();
+            Deadline.in(LIMIT)
+                    .await(
+                            "a warning",
+                            () -> node.log()
+                                            .linesWith("The exit watcher has ended")
+                                            .count()
+                                    == 1);
+            node.kill();
+            assertThat(sendNow(node, file).stderr()).isEmpty();
+            cluster.awaitRing(LIMIT, 1, 2);
+            assertThat(file).isEmptyFile();
+
+            List<ProcessHandle> watchers = ProcessHandle.of(cluster.node(2).pid())
+                    .orElseThrow()
+                    .children()
+                    .toList();
+            cluster.node(2).shutDown();
+            assertThat(cluster.node(2).directory().resolve("pid.exit")).doesNotExist();
+            assertThat(watchers).hasSize(1);
+            Deadline.in(LIMIT)
+                    .await(
+                            "the watcher to exit",
+                            () -> watchers.getFirst().info().command().isEmpty());
+        }
+    }
+
+    /** Prints how long the survivors take. {@code -Dinterop.kills} sets the number of kills, 20 by default. */
+    @Tag("soak")
+    @ParameterizedTest(name = "peers: {0}")
+    @EnumSource(Kind.class)
+    void everyKillUnderLoadIsAnnounced(Kind peers) {
+        try (Cluster cluster = Cluster.of("exit-notice-often", RING.withLinks(2), peers, peers, QUORATE)) {
+            form(cluster);
+            cluster.joinGroup("exit", 1, 2).forEach(client -> client.send(1_000_000, List.of(20, 3000), 200));
+            StringBuilder times = new StringBuilder();
+            for (int kills = Integer.getInteger("interop.kills", 20); kills > 0; kills--) {
+                long killedMillis = System.currentTimeMillis();
+                cluster.node(3).kill();
+                times.append(' ').append(cluster.awaitRing(LIMIT, 1, 2).formedMillis() - killedMillis);
+                cluster.node(3).start();
+                cluster.awaitRingOfAll(LIMIT);
+            }
+            System.out.println("[interop] ms from kill -9 to the new ring of " + peers + ":" + times);
+        }
+    }
+
+    /** One node after the other, because corosync waits a token timeout if a third node comes while it commits to a second. */
+    private static Membership form(Cluster cluster) {
+        cluster.node(1).start();
+        cluster.node(2).start();
+        cluster.awaitRing(LIMIT, 1, 2);
+        cluster.node(3).start();
+        cluster.awaitRingOfAll(LIMIT);
+        cluster.nodes().forEach(ClusterNode::awaitTakesClients);
+        return cluster.awaitRingOfAll(LIMIT);
+    }
+
+    private static Path noticeFile(Cluster cluster) {
+        return cluster.node(3).directory().resolve("pid.exit");
+    }
+
+    /** The datagrams as the wire would show them: the ping and the leave message, which are the same for both peers. */
+    private static List<byte[]> notice(Cluster cluster) throws IOException {
+        List<String> lines = Files.readAllLines(noticeFile(cluster));
+        assertThat(lines).hasSize(4);
+        return lines.stream()
+                .limit(2)
+                .map(line -> HexFormat.of().parseHex(line.split(" ", -1)[2]))
+                .toList();
+    }
+
+    private static Command.Outcome sendNow(ClusterNode node, Path file) {
+        return node.run("perl", SCRIPT.toAbsolutePath().toString(), "now", file.toString());
+    }
+
+    private static void replay(Cluster cluster, List<byte[]> captured) {
+        cluster.awaitLinks(LIMIT, List.of(0));
+        for (int peer = 1; peer <= 2; peer++) {
+            assertThat(cluster.faults().inject(3, peer, captured)).isEqualTo(captured.size());
+        }
+    }
+
+    private static void forceGather(ClusterNode node) {
+        String value = Long.toString(System.nanoTime());
+        assertThat(node.run("corosync-cmapctl", "-s", "runtime.force_gather", "str", value)
+                        .succeeded())
+                .isTrue();
+    }
+
+    /** A message of node 3 reaches all, so they have read whatever came from its address before. */
+    private static void assertUnchanged(Cluster cluster, Membership ring) {
+        List<CpgClient> clients = cluster.joinGroup("unchanged", 1, 2, 3);
+        clients.getLast().send(1, List.of(20), 0);
+        Streams.awaitDelivered(clients, 1, LIMIT);
+        cluster.nodes().forEach(node -> assertThat(Histories.after(node, ring)).isEmpty());
+    }
+
+    private static void awaitEviction(Cluster cluster, int earlier) {
+        Deadline.in(LIMIT)
+                .await(
+                        "a ring without node 3",
+                        () -> cluster.node(1).log().linesWith("Members left: 3").count() > earlier,
+                        cluster::describe);
+    }
+}

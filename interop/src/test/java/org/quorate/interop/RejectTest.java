@@ -1,0 +1,94 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.interop.Kind.QUORATE;
+import static org.quorate.interop.Kind.REAL;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A firewall that rejects the ring's packets for 0.1, 0.3 or 1 s causes no membership change, at default timeouts. The long runs repeat each
+ * case {@code -Dinterop.rejects} times, 30 by default, which takes some 5 minutes a ring.
+ */
+class RejectTest extends InteropTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final RingSettings RING = RingSettings.defaults().withCrypto("nss", "aes256", "sha256");
+    private static final int REPEATS = Integer.getInteger("interop.rejects", 30);
+    private static final List<Integer> MILLIS = List.of(100, 300, 1000);
+    private static final List<Integer> ALL = List.of(1, 2, 3);
+
+    /** The first is the rule that looks like a dead process; with the others sendmsg fails, too. */
+    private static final List<Rule> RULES = List.of(
+            new Rule(List.of("input"), "port-unreachable"),
+            new Rule(List.of("input", "output"), "port-unreachable"),
+            new Rule(List.of("input"), "port-unreachable"),
+            new Rule(List.of("output"), "port-unreachable"),
+            new Rule(List.of("input", "output"), "host-unreachable"));
+
+    private record Rule(List<String> hooks, String icmp) {}
+
+    @Test
+    void aShortRejectChangesNothing() {
+        run(List.of(QUORATE, QUORATE, QUORATE), List.of(List.of(3), ALL), true, 1);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "loaded: {0}")
+    @ValueSource(booleans = {false, true})
+    void onOneNodeAndOnAll(boolean isLoaded) {
+        run(List.of(QUORATE, QUORATE, QUORATE), List.of(List.of(3), ALL), isLoaded, REPEATS);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "loaded: {0}")
+    @ValueSource(booleans = {false, true})
+    void inARingOfCorosync(boolean isLoaded) {
+        run(List.of(REAL, QUORATE, REAL), List.of(List.of(2), List.of(3)), isLoaded, REPEATS);
+    }
+
+    private static void run(List<Kind> kinds, List<List<Integer>> targets, boolean isLoaded, int repeats) {
+        try (Cluster cluster = Cluster.of("reject", RING, kinds.toArray(Kind[]::new))) {
+            cluster.form();
+            cluster.awaitLinks(LIMIT, List.of(0));
+            Membership before = cluster.awaitRingOfAll(LIMIT);
+            List<CpgClient> clients = cluster.joinGroup("reject", 1, 2, 3);
+            int count = 0;
+            for (int repeat = 0; repeat < repeats; repeat++) {
+                for (List<Integer> ids : targets) {
+                    for (int millis : MILLIS) {
+                        Rule rule = RULES.get(count++ % RULES.size());
+                        int messages = isLoaded ? (millis + 200) / 5 : 0;
+                        clients.forEach(CpgClient::reset);
+                        if (isLoaded) {
+                            clients.forEach(client -> client.send(messages, List.of(20, 3000), 200));
+                        }
+                        cluster.faults().reject(ids, rule.hooks(), rule.icmp(), Duration.ofMillis(millis));
+                        assertRingWorks(cluster, clients, messages);
+                        for (ClusterNode node : cluster.nodes()) {
+                            assertThat(Histories.after(node, before))
+                                    .as(
+                                            "rings of %s after reject %d: %s on %s for %d ms",
+                                            node, count, rule, ids, millis)
+                                    .isEmpty();
+                        }
+                    }
+                }
+            }
+            System.out.printf("[interop] %d rejects in %s, loaded: %s, no membership change%n", count, kinds, isLoaded);
+        }
+    }
+
+    /** A message of each node arrives only when the token goes round again, so a ring that broke has been replaced by then. */
+    private static void assertRingWorks(Cluster cluster, List<CpgClient> clients, int sentByEach) {
+        Streams.awaitDelivered(clients, 3L * sentByEach, LIMIT);
+        cluster.awaitLinks(LIMIT, List.of(0));
+        clients.forEach(client -> client.send(1, List.of(20), 0));
+        Streams.awaitDelivered(clients, 3L * sentByEach + 3, LIMIT);
+        Streams.assertEqual(clients);
+    }
+}

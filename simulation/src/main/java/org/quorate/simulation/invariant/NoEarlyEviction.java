@@ -1,0 +1,106 @@
+package org.quorate.simulation.invariant;
+
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+import static org.quorate.config.key.TotemKeys.SEND_JOIN_MS;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.base.RingId;
+import org.quorate.config.ClusterConfiguration;
+import org.quorate.config.TotemParameters;
+import org.quorate.totem.ConfigurationChange;
+import org.quorate.totem.wire.CommitToken;
+import org.quorate.totem.wire.MembJoin;
+
+/**
+ * No living process is evicted before its timeouts (docs/failures.md). A node may put a living member on its failed list only for the reasons
+ * that corosync has: it has gathered for a consensus timeout, another node's join lists that member, or that member's join lists this node.
+ * An ICMP error is no reason, nor is the exit notice of an earlier process.
+ *
+ * <p>A node with {@code silence_timeout} has a shorter timeout, which this does not check.
+ */
+final class NoEarlyEviction extends Invariant {
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    /** What a process has seen since it installed its ring. */
+    private static final class Gather {
+        /** When it sent its first join, on its own clock; negative before. */
+        long beganNanos = -1;
+
+        final Set<Integer> accused = new HashSet<>();
+    }
+
+    private final Map<Processor, Gather> gathers = new HashMap<>();
+
+    /** By node, the rings that its living process has committed to. A member of any other ring was an earlier process. */
+    private final Map<Integer, Set<RingId>> commitments = new HashMap<>();
+
+    @Override
+    void onCommitTokenSent(Processor process, CommitToken token) {
+        commitments.computeIfAbsent(process.nodeId(), _ -> new HashSet<>()).add(token.ringId);
+    }
+
+    @Override
+    void onExit(Processor process, int status, String where) {
+        commitments.remove(process.nodeId());
+    }
+
+    @Override
+    void onGone(Processor process) {
+        commitments.remove(process.nodeId());
+        gathers.remove(process);
+    }
+
+    @Override
+    void onConfiguration(Processor process, ConfigurationChange change) {
+        if (change.kind() == ConfigurationChange.Kind.REGULAR) {
+            gathers.put(process, new Gather());
+        }
+    }
+
+    @Override
+    void onUnchecked(Processor process) {
+        gathers.remove(process);
+    }
+
+    @Override
+    void onJoinReceived(Processor process, MembJoin join) {
+        Gather gather = gathers.get(process);
+        if (gather != null && !join.isExitNotice() && join.systemFrom != process.nodeId()) {
+            for (int id : join.failedList) {
+                gather.accused.add(id == process.nodeId() ? join.systemFrom : id);
+            }
+        }
+    }
+
+    @Override
+    void onJoinSent(Processor process, MembJoin join) {
+        Gather gather = gathers.get(process);
+        if (gather == null) {
+            return;
+        }
+        long nowNanos = process.node().clockNanos();
+        gather.beganNanos = gather.beganNanos < 0 ? nowNanos : gather.beganNanos;
+        long gatherMs = (nowNanos - gather.beganNanos) / NANOS_PER_MS;
+        for (int id : join.failedList) {
+            if (id != process.nodeId()
+                    && !gather.accused.contains(id)
+                    && commitments.getOrDefault(id, Set.of()).contains(process.ring())
+                    && gatherMs < shortestTimeoutMs(process.node().node().configuration())) {
+                violated(process + " lists node " + id + " as failed " + gatherMs + " ms into its gather, although that"
+                        + " member of ring " + process.ring() + " lives and nobody else has listed it");
+            }
+        }
+    }
+
+    /** From the first join, which may have left up to {@code send_join} or one {@code join} period after the gather began. */
+    private static long shortestTimeoutMs(ClusterConfiguration configuration) {
+        TotemParameters totem = configuration.totem();
+        return configuration.knet().detection().silenceMs() > 0
+                ? 0
+                : totem.get(CONSENSUS_MS) - totem.get(SEND_JOIN_MS) - totem.get(JOIN_MS);
+    }
+}

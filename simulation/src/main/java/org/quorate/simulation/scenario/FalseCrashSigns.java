@@ -1,0 +1,51 @@
+package org.quorate.simulation.scenario;
+
+import java.util.List;
+import org.quorate.base.RandomSource;
+
+/**
+ * Adds to a random scenario what looks like a crash and is none, or comes too late: firewalls that reject, and exit notices that are withheld
+ * or replayed. It draws from a source of its own, so that the other faults of a seed stay what they are.
+ */
+final class FalseCrashSigns {
+    private static final long MS = 1_000_000;
+
+    /** Less than the shortest gap between two faults. */
+    private static final int MOST_DELAY_MILLIS = 400;
+
+    private FalseCrashSigns() {}
+
+    /** May withhold the exit notice of the last step, and may add one step shortly after it. */
+    static void follow(List<Step> steps, Setup setup, FaultProfile profile) {
+        Step last = steps.getLast();
+        RandomSource random = RandomSource.seeded(setup.seed() ^ last.atNanos());
+        if (last.action() instanceof Action.OfNode(Action.NodeVerb verb, int nodeId)
+                && verb == Action.NodeVerb.CRASH
+                && random.nextInt(4) == 0) {
+            steps.set(steps.size() - 1, new Step(last.atNanos(), new Action.OfNode(Action.NodeVerb.KILLALL, nodeId)));
+        }
+        long atNanos = last.atNanos() + (1 + random.nextInt(MOST_DELAY_MILLIS)) * MS;
+        List<Integer> crashed = crashedNodes(steps);
+        int choice = random.nextInt(8);
+        if (choice == 0 && profile.hasNetwork()) {
+            long nanos = (100 + random.nextInt(random.nextInt(4) == 0 ? 6_000 : 900)) * MS;
+            int nodeId = 1 + random.nextInt(setup.nodes());
+            steps.add(new Step(atNanos, new Action.Reject(nodeId, nanos, random.nextInt(2) == 0)));
+        } else if (choice < 4 && !crashed.isEmpty()) {
+            int nodeId = crashed.get(random.nextInt(crashed.size()));
+            steps.add(new Step(atNanos, new Action.OfNode(Action.NodeVerb.ANNOUNCE, nodeId)));
+        }
+    }
+
+    private static List<Integer> crashedNodes(List<Step> steps) {
+        return steps.stream()
+                .map(Step::action)
+                .<Integer>mapMulti((action, nodeIds) -> {
+                    if (action instanceof Action.OfNode(Action.NodeVerb verb, int nodeId)
+                            && (verb == Action.NodeVerb.CRASH || verb == Action.NodeVerb.KILLALL)) {
+                        nodeIds.accept(nodeId);
+                    }
+                })
+                .toList();
+    }
+}

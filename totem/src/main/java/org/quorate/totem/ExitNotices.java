@@ -1,0 +1,65 @@
+package org.quorate.totem;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.quorate.totem.wire.MembJoin;
+
+/**
+ * Writes this node's exit notice and checks those of others (docs/failures.md#crashed). An exit notice is a leave message that a node's
+ * machine sends after the process has exited. It names the incarnation and its last ring, so that a late or replayed notice cannot evict a
+ * later process of the same node.
+ */
+final class ExitNotices {
+    private final RingState ring;
+
+    /** By node, the incarnation in its last join. */
+    private final Map<Integer, Long> incarnations = new HashMap<>();
+
+    ExitNotices(RingState ring) {
+        this.ring = ring;
+    }
+
+    /**
+     * The notice of this process. Its proc list is empty: corosync merges that list even from a late notice, and would then wait a
+     * consensus timeout for nodes that are no longer there.
+     */
+    byte[] encodeOwn() {
+        MembJoin notice = new MembJoin();
+        notice.header.nodeId = 0;
+        notice.systemFrom = ring.self;
+        notice.ringSeq = ring.ringId.seq();
+        notice.failedList = new int[] {ring.self};
+        notice.incarnation = ring.incarnation;
+        byte[] buffer = new byte[MembJoin.MAX_BYTES];
+        return Arrays.copyOf(buffer, notice.encode(buffer, 0));
+    }
+
+    /** Learns the sender's incarnation from a join that is not an exit notice. */
+    void onJoin(MembJoin join) {
+        // A stale join of a member may come from an earlier process, and must not displace the number of the one in the
+        // ring.
+        if (ring.state == TotemState.OPERATIONAL && isOlderThanRing(join) && ring.members.contains(join.systemFrom)) {
+            return;
+        }
+        if (incarnations.size() > MembJoin.MAX_PROCESSORS) {
+            incarnations.keySet().removeIf(nodeId -> !ring.proc.contains(nodeId));
+        }
+        incarnations.put(join.systemFrom, join.incarnation);
+    }
+
+    /**
+     * Whether the notice is about the process that is a member now. Either test would do as a rule. The ring sequence covers a node whose
+     * newer joins were all lost, and the incarnation covers ring sequences that began again because every state directory was wiped.
+     */
+    boolean isAboutMember(MembJoin notice) {
+        return notice.systemFrom != ring.self
+                && ring.members.contains(notice.systemFrom)
+                && !isOlderThanRing(notice)
+                && notice.incarnation == incarnations.getOrDefault(notice.systemFrom, 0L);
+    }
+
+    private boolean isOlderThanRing(MembJoin join) {
+        return join.ringSeq < ring.oldRingId.seq();
+    }
+}
