@@ -22,6 +22,7 @@ import org.quorate.client.Member;
 import org.quorate.client.Subscription;
 import org.quorate.client.replicated.ClusterLock;
 import org.quorate.client.replicated.LeaderElection;
+import org.quorate.simulation.ClusterPlan;
 
 class ClusterLockTest {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -84,6 +85,23 @@ class ClusterLockTest {
             assertThat(next.token()).isGreaterThan(held.token());
             nodes.await("the loss", () -> !held.isHeld(), PATIENCE);
             nodes.await("nobody", () -> election.now().leader().isEmpty(), PATIENCE);
+        }
+    }
+
+    /** The holder's node gives up quorum when its lease expires, before the others may evict it. */
+    @Test
+    void withSilenceTimeoutALockIsLostBeforeItIsGrantedAgain() {
+        String conf = ClusterPlan.ofNodes(3).totem("silence_timeout: 500").corosyncConf();
+        try (TestCluster nodes = TestCluster.ofConfiguration(conf, 1)) {
+            nodes.awaitRing();
+            ClusterLock second = ClusterLock.join(nodes.connect(2), "backup");
+            ClusterLock.Grant held =
+                    ClusterLock.join(nodes.connect(1), "backup").acquire(PATIENCE);
+            nodes.run(PATIENCE);
+            assertThat(held.isHeld()).isTrue();
+            nodes.partition(List.of(1), List.of(2, 3));
+            assertThat(second.acquire(PATIENCE).token()).isGreaterThan(held.token());
+            assertThat(held.isHeld()).isFalse();
         }
     }
 
