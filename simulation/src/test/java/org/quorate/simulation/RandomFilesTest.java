@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.simulation.SeedSearch.Length;
@@ -17,6 +19,7 @@ import org.quorate.simulation.scenario.ScenarioSyntaxException;
 /** Cluster file systems under random faults; a failing seed is made smaller and printed. */
 class RandomFilesTest {
     private static final int FRESH_SEEDS = 40;
+    private static final int UPGRADE_SEEDS = 4;
 
     /** New seeds each time, printed; {@code -Dquorate.seed=N} runs just that one. */
     @Test
@@ -65,6 +68,28 @@ class RandomFilesTest {
                 """));
 
         assertThatCode(run::run).doesNotThrowAnyException();
+    }
+
+    /** Nodes are upgraded, downgraded and stopped one at a time while all write, so the group is mixed at one time and not at another. */
+    @Test
+    void rollingUpgradesAndDowngradesBreakNoGuarantee() throws ScenarioSyntaxException {
+        for (long seed : FreshSeeds.of(Integer.getInteger("quorate.upgrades", UPGRADE_SEEDS))
+                .toArray()) {
+            Random random = new Random(seed);
+            StringBuilder script = new StringBuilder(
+                    "nodes 3\ntotem token: 1000\ntraffic none\nfiles 3\nseed %d\nat 4s latency 5ms±4ms\n"
+                            .formatted(seed));
+            for (int second = 6; second < 40; second += 4) {
+                int node = 1 + random.nextInt(3);
+                String verb =
+                        List.of("downgraded", "upgraded", "upgraded", "paused").get(random.nextInt(4));
+                script.append("at %ds files %d %s\nat %ds files %d resumed\n"
+                        .formatted(second, node, verb, second + 3, node));
+            }
+            ScenarioRun run = new ScenarioRun(ScenarioParser.parse(script + "at 42s repair\nduration 42s\n"));
+
+            assertThatCode(run::run).as("seed %d:%n%s", seed, script).doesNotThrowAnyException();
+        }
     }
 
     /** Under {@code ./check --soak DURATION}. */

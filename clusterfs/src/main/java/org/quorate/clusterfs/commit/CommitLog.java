@@ -116,7 +116,7 @@ public final class CommitLog {
         return pending.getFirst().proposal();
     }
 
-    /** Returns null if a quorum wrote every change in the tree. */
+    /** Returns null if a majority has accepted every change in the tree. */
     public @Nullable Fork fork() {
         return fork;
     }
@@ -177,7 +177,7 @@ public final class CommitLog {
      */
     public void enterLocalMode(long id, long localSeconds) throws StoreException {
         LogState state = state();
-        adopt(state.withFork(state.forked(id)));
+        adopt(state.withFork(state.forkUnder(Authority.FORCED, id)));
         while (!pending.isEmpty()) {
             var _ = tree.apply(first().operation(tree), first().stamp(localSeconds));
             if (tree.hasFailed()) {
@@ -208,8 +208,8 @@ public final class CommitLog {
 
     private void append(byte[] record) throws StoreException {
         isFileCurrent = false;
-        // After a power failure a fork is recognized only if the tree is at most one change ahead of the log.
-        storage.append(record, fork != null);
+        // After a power failure a forced fork is recognized only if the tree is at most one change ahead of the log.
+        storage.append(record, fork != null && fork.isForced());
         isFileCurrent = true;
         appendedBytes += record.length;
     }

@@ -60,7 +60,10 @@ final class LogCodec {
             Fork fork = state.fork();
             u8(fork == null ? 0 : 1);
             if (fork != null) {
-                u64(fork.id()).u64(fork.base()).u32(fork.inherited().size());
+                u64(fork.id())
+                        .u8(fork.isForced() ? 1 : 0)
+                        .u64(fork.base())
+                        .u32(fork.inherited().size());
                 fork.inherited().forEach(this::u64);
             }
             return this;
@@ -109,7 +112,9 @@ final class LogCodec {
         if (applied < 0 || confirmed < applied || confirmed - applied > pending.size()) {
             throw new IllegalArgumentException("the confirmed position is outside of the log");
         }
-        Fork fork = in.get() == 0 ? null : new Fork(in.getLong(), in.getLong(), list(in, ByteBuffer::getLong));
+        Fork fork = in.get() == 0
+                ? null
+                : new Fork(in.getLong(), in.get() != 0, in.getLong(), list(in, ByteBuffer::getLong));
         return new LogState(term, applied, hash, confirmed, pending, tree, fork);
     }
 

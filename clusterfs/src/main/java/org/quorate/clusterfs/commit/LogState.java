@@ -2,6 +2,8 @@ package org.quorate.clusterfs.commit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.journal.TreeVersion;
 
@@ -14,7 +16,7 @@ import org.quorate.clusterfs.journal.TreeVersion;
  * @param confirmed the position up to which this node knows that a majority has the same changes; at least {@code applied}
  * @param pending the changes after {@code applied}, in order
  * @param tree the state of the tree to which the pending changes belong
- * @param fork null if a quorum wrote every change in the tree
+ * @param fork null if a majority has accepted every change in the tree
  */
 public record LogState(
         Term term,
@@ -58,9 +60,46 @@ public record LogState(
         return new LogState(term, applied, hash, confirmed, pending, tree, next);
     }
 
-    /** Returns the existing fork, or a new one that begins at this state. */
-    public Fork forked(long id) {
-        return fork != null ? fork : new Fork(id, tree.version(), hashes());
+    /**
+     * Returns the fork that the tree has in a group with this authority.
+     *
+     * @param id for a fork that begins now
+     */
+    public @Nullable Fork forkUnder(Authority authority, long id) {
+        boolean isForced = authority == Authority.FORCED;
+        return switch (authority) {
+            case NONE -> fork;
+            case FORCED, QUORUM ->
+                fork != null && (fork.isForced() || !isForced)
+                        ? fork
+                        : new Fork(id, isForced, tree.version(), hashes());
+            // A majority has compared its trees with the fork and accepts it. A smaller group may not have met the one
+            // that wrote last.
+            case MAJORITY -> null;
+        };
+    }
+
+    /**
+     * Returns the last version that this tree has in common with a leader's, if the forks show that it has changes which the leader lacks.
+     *
+     * @param leaders the fork of the leader's tree
+     */
+    public OptionalLong divergenceFrom(@Nullable Fork leaders) {
+        if (Objects.equals(fork, leaders)) {
+            return OptionalLong.empty();
+        }
+        if (fork != null && tree.version() != fork.base()) {
+            return OptionalLong.of(fork.base());
+        }
+        return leaders != null && Long.compareUnsigned(tree.version(), leaders.base()) > 0 && !leaders.inherits(hash)
+                ? OptionalLong.of(leaders.base())
+                : OptionalLong.empty();
+    }
+
+    /** Returns null unless the tree was changed in local mode or under lowered expected votes. */
+    @Nullable
+    Fork forcedFork() {
+        return fork != null && fork.isForced() ? fork : null;
     }
 
     /** Returns the hash at {@code applied}, followed by the hash after each pending change. */

@@ -45,22 +45,21 @@ public final class Recovery {
      * least one member does not yield.
      */
     public boolean yields(LogState log) {
-        Fork fork = log.fork();
+        Fork fork = log.forcedFork();
         return fork != null
                 && Stream.concat(logs.stream(), withoutLog.stream())
                         .anyMatch(other -> !other.tree().equals(log.tree()) && isMissingIn(fork, other));
     }
 
     private static boolean isMissingIn(Fork fork, LogState other) {
-        Fork theirs = other.fork();
+        Fork theirs = other.forcedFork();
         if (theirs != null) {
             return Long.compareUnsigned(theirs.base(), fork.base()) > 0;
         }
-        long end = other.hashes().getLast();
-        boolean isInherited = end != LogState.UNKNOWN_HASH && fork.inherited().contains(end);
         // A pending change may have been committed by a node that is absent.
         long reach = other.tree().version() + other.pending().size();
-        return Long.compareUnsigned(reach, fork.base()) > 0 && !isInherited;
+        return Long.compareUnsigned(reach, fork.base()) > 0
+                && !fork.inherits(other.hashes().getLast());
     }
 
     /** Returns the log of the member that has the best tree, unless a member without a log has a tree of a higher version. */

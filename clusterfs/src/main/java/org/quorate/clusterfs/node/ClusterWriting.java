@@ -37,7 +37,7 @@ import org.quorate.clusterfs.tree.TreePath;
 /** Changes through the group, while the node is quorate. Belongs to one thread. */
 public final class ClusterWriting implements Writing {
     private final Tree tree;
-    private final CommitLog commits;
+    private final @Nullable CommitLog commits;
     private final TreeArchive archive;
     private final QuorumGate gate = new QuorumGate(this::quorumDecided);
     private final NodeStatus status;
@@ -57,7 +57,8 @@ public final class ClusterWriting implements Writing {
     /**
      * A node that has not heard of its cluster yet.
      *
-     * @param commits the commit log of the tree
+     * @param commits the commit log of the tree; null to apply changes on delivery as pmxcfs does, which the simulation needs
+     *     for mixed groups
      * @param archive keeps the tree if it loses a merge
      * @param address of this node, as others show it
      * @param confListener hears of changes of the tree's {@code corosync.conf}
@@ -65,7 +66,7 @@ public final class ClusterWriting implements Writing {
      */
     public ClusterWriting(
             Tree tree,
-            CommitLog commits,
+            @Nullable CommitLog commits,
             TreeArchive archive,
             NodeStatus status,
             String address,
@@ -248,7 +249,7 @@ public final class ClusterWriting implements Writing {
         connections.forEach((group, connection) -> {
             Application application = applications.get(group);
             if (application != null) {
-                Replication replication = group == Group.DCDB
+                Replication replication = group == Group.DCDB && commits != null
                         ? Replication.withCommitLog(
                                 process, replicatedTree, commits, archive, connection, log, settings)
                         : new Replication(group, process, application, connection, log, settings);

@@ -121,13 +121,6 @@ final class HelloRound {
     /** Returns the log that each member of a group that is not mixed has, once it has the leader's tree. */
     LogState logAfter(ProcessId leader) {
         LogState log = recovery().continuing(logOf(leader));
-        return switch (authority()) {
-            case NONE -> log;
-            case FORCED -> log.inTerm(term()).withFork(log.forked(forkId));
-            case QUORUM -> log.inTerm(term());
-            // A majority has compared its trees with the fork and accepts it. A smaller group may not have met the one
-            // that wrote last.
-            case MAJORITY -> log.inTerm(term()).withFork(null);
-        };
+        return authority() == Authority.NONE ? log : log.inTerm(term()).withFork(log.forkUnder(authority(), forkId));
     }
 }

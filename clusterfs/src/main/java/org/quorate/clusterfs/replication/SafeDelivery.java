@@ -210,21 +210,15 @@ final class SafeDelivery implements DeliveryPolicy {
 
     /** Saves this node's tree if it has changes that the leader's lacks. */
     private void keepIfDiverged() throws StoreException {
-        Fork fork = log.fork();
-        Fork lost = fork == null
-                        || fork.equals(round.forkOf(leader()))
-                        || tree.root().version() == fork.base()
-                ? null
-                : fork;
-        OptionalLong common = lost != null ? OptionalLong.of(lost.base()) : files.divergence();
+        OptionalLong byForks = log.state().divergenceFrom(round.forkOf(leader()));
+        OptionalLong common = byForks.isPresent() && files.hasOwnEntries() ? byForks : files.divergence();
         if (common.isPresent()) {
             String file = archive.keep(tree, common.getAsLong());
             machine.log(
                     Level.WARNING,
-                    ("this node has changes that the cluster's tree lacks%s, and the cluster's tree replaces them; they are kept in %s"
+                    ("this node has changes that the cluster's tree lacks, and the cluster's tree replaces them; they are kept in %s"
                                     + " ('quorate fs conflicts' lists and restores them)")
-                            .formatted(
-                                    lost != null ? ", made in local mode or with lowered expected votes" : "", file));
+                            .formatted(file));
         }
     }
 
@@ -244,7 +238,11 @@ final class SafeDelivery implements DeliveryPolicy {
     }
 
     private void adoptMixed(@Nullable Fork fork) throws StoreException {
-        log.adopt(LogState.unknown(log.state().tree(), authority() == Authority.MAJORITY ? null : fork));
+        LogState state = LogState.unknown(log.state().tree(), fork);
+        Fork next = state.forkUnder(authority(), round.forkId());
+        // The other members pass no fork on, so a node that is merely behind them would take itself for the loser of a
+        // split brain.
+        log.adopt(state.withFork(next != null && next.isForced() ? next : null));
     }
 
     @Override
@@ -277,8 +275,9 @@ final class SafeDelivery implements DeliveryPolicy {
     }
 
     private void applyMixed(HeldMessages.Held message) throws StoreException {
-        if (log.fork() == null && authority() == Authority.FORCED) {
-            adoptMixed(log.state().forked(round.forkId()));
+        // A mixed group has no exchange when its authority changes.
+        if (log.fork() != null || authority() == Authority.FORCED) {
+            adoptMixed(log.fork());
         }
         machine.applyNow(message);
         if (log.fork() != null) {

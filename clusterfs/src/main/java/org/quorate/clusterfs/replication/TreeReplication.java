@@ -205,12 +205,17 @@ public final class TreeReplication implements Application {
         };
     }
 
+    /** Returns whether the tree, as it was shown in the present exchange, has more than a new node's. */
+    boolean hasOwnEntries() {
+        return ownIndex != null && ownIndex.hasOwnEntries();
+    }
+
     /**
      * Returns the last version that this tree can have in common with the leader's, if the leader's updates show that the two have diverged.
      * A tree that is merely behind has every entry that the leader last changed at or before this tree's version.
      */
     OptionalLong divergence() {
-        if (ownIndex == null || !ownIndex.hasOwnEntries()) {
+        if (!hasOwnEntries()) {
             return OptionalLong.empty();
         }
         long version = tree.root().version();

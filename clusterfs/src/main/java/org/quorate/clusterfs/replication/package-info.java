@@ -17,9 +17,8 @@
  *   <li>A message that was held back is not sent again if somebody who has left may have applied it.
  * </ul>
  *
- * <p>What remains of the original: CPG delivers a message to its sender before it is known that others have it, so a write
- * acknowledged in the moment in which the ring breaks can be lost; and of two trees that have grown apart the one with more
- * changes leads, or the later one.
+ * <p>CPG delivers a message to its sender before it is known that others have it. So unless the group has a member that knows only
+ * pmxcfs's protocol, a change of the tree is applied only when it is committed ({@link org.quorate.clusterfs.commit.CommitLog}).
  */
 @NullMarked
 package org.quorate.clusterfs.replication;

@@ -378,18 +378,39 @@ class SafeDeliveryTest {
         assertThat(List.of(a, b, c)).allMatch(member -> member.kept.isEmpty());
     }
 
-    /** Both halves are quorate, as with two_node. */
-    @Test
-    void aTreeThatLosesAfterASplitBrainIsKept() {
+    /** Both sides are quorate, as with two_node. The winner rewrites one file, so no entry of its tree shows when the two diverged. */
+    @ParameterizedTest(name = "node {0} wins")
+    @ValueSource(ints = {1, 2})
+    void aTreeThatLosesAfterASplitBrainIsKept(int winning) {
+        Member winner = group.member(winning);
+        Member loser = group.member(3 - winning);
         long common = a.tree.root().version();
         form(true, a);
         form(true, b, c);
-        write(a, "a1");
-        write(b, "b1", "b2");
+        write(loser, "lost");
+        for (int i = 0; i < 3; i++) {
+            winner.writing.append(TreePath.of("old"), new byte[1], results::add);
+        }
+        group.deliverAll();
 
         form(true, a, b, c);
 
-        assertThat(files(a, b, c)).containsExactly("b1", "b2");
-        assertThat(a.kept).containsExactly(common);
+        assertThat(files(a, b, c)).isEmpty();
+        assertThat(loser.kept).containsExactly(common);
+        assertThat(winner.kept).isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsMerelyBehindKeepsNothing() {
+        form(true, a);
+        write(a, "alone");
+        form(true, a, b);
+        write(b, "together");
+        form(true, c);
+
+        form(true, a, b, c);
+
+        assertThat(files(a, b, c)).containsExactly("alone", "together");
+        assertThat(List.of(a, b, c)).allMatch(member -> member.kept.isEmpty());
     }
 }

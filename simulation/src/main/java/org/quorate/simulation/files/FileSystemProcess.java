@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class FileSystemProcess {
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * MILLI;
     private static final int LONGEST_STALL_MILLIS = 1_500;
+    private static final int KEPT_VIEWS = 3;
     private static final long RETRY_NANOS = 5 * MILLI;
     private static final long LEAVE_NANOS = 2 * SECOND;
     private static final long VOTES_EVERY_NANOS = 10 * SECOND;
@@ -60,7 +62,7 @@ public final class FileSystemProcess {
     private final RandomSource random;
     private final int pid;
     private final Tree tree;
-    private final CommitLog commitLog;
+    private final @Nullable CommitLog commitLog;
     private final ClusterWriting writing;
     private final Map<Group, Membership> current = new EnumMap<>(Group.class);
     private final Map<Long, Membership> clients = new HashMap<>();
@@ -81,9 +83,13 @@ public final class FileSystemProcess {
 
     private RingId engineRing = RingId.NONE;
     private long quorateDeliveryNanos = -1;
+
+    /** The last views that this process was given. It may still be working on one of the earlier ones, while it waits for a verdict. */
+    private final ArrayDeque<View> views = new ArrayDeque<>();
+
     private int unread;
 
-    FileSystemProcess(SimulatedFileSystem machine, int pid, Tree tree, CommitLog commitLog) {
+    FileSystemProcess(SimulatedFileSystem machine, int pid, Tree tree, @Nullable CommitLog commitLog) {
         this.machine = machine;
         this.node = machine.node();
         this.random = machine.random();
@@ -118,6 +124,7 @@ public final class FileSystemProcess {
         return tree;
     }
 
+    @Nullable
     CommitLog commitLog() {
         return commitLog;
     }
@@ -125,6 +132,11 @@ public final class FileSystemProcess {
     /** Returns when the engine last delivered a message to this process while it was quorate; negative if it never has. */
     long quorateDeliveryNanos() {
         return quorateDeliveryNanos;
+    }
+
+    /** Returns whether the engine was ever quorate while it delivered a message to the group that this process now works in. */
+    boolean wasGroupQuorate() {
+        return views.stream().anyMatch(view -> view.wasQuorate && view.members.equals(Set.copyOf(members())));
     }
 
     public boolean isPaused() {
@@ -356,6 +368,16 @@ public final class FileSystemProcess {
 
     // ---- groups
 
+    /** The members of a group between two changes. */
+    private static final class View {
+        private final Set<ProcessId> members;
+        private boolean wasQuorate;
+
+        View(List<ProcessId> members) {
+            this.members = Set.copyOf(members);
+        }
+    }
+
     /** One stay in a group. */
     private static final class Membership {
         private final Group group;
@@ -363,6 +385,7 @@ public final class FileSystemProcess {
         private final Lane lane;
         private final ArrayDeque<byte[]> outgoing = new ArrayDeque<>();
         private boolean isJoined;
+        private View view = new View(List.of());
         private boolean isMember;
         private boolean isSending;
         private boolean isLeaving;
@@ -521,7 +544,10 @@ public final class FileSystemProcess {
     void delivered(long client, ProcessId sender, byte[] message) {
         Membership membership = clients.get(client);
         if (membership != null) {
-            quorateDeliveryNanos = isEngineQuorate ? machine.all().nowNanos() : quorateDeliveryNanos;
+            if (isEngineQuorate) {
+                quorateDeliveryNanos = machine.all().nowNanos();
+                membership.view.wasQuorate = true;
+            }
             membership.lane.add(() -> {
                 if (current.get(membership.group) == membership) {
                     writing.delivered(membership.group, sender, message);
@@ -540,8 +566,14 @@ public final class FileSystemProcess {
                 .toList();
         boolean somebodyJoined = !change.joined().isEmpty();
         boolean isOut = change.left().stream().anyMatch(this::isSelf);
+        View view = new View(members);
+        membership.view = view;
         membership.lane.addStalling(() -> {
             if (current.get(membership.group) == membership) {
+                views.addFirst(view);
+                if (views.size() > KEPT_VIEWS) {
+                    views.removeLast();
+                }
                 writing.membersChanged(membership.group, members, somebodyJoined);
             }
             if (isOut && membership.isLeaving) {

@@ -31,6 +31,7 @@ public final class SimulatedFileSystem {
     /** The hashes of all that this machine has ever had in its commit log. */
     private final Set<Long> logged = new HashSet<>();
 
+    private boolean hasCommitLog = true;
     private int bootPids;
     private int boots;
 
@@ -69,7 +70,10 @@ public final class SimulatedFileSystem {
     }
 
     /** Notes what is pending in the commit log of the process. */
-    void noteLog(CommitLog log) {
+    void noteLog(@Nullable CommitLog log) {
+        if (log == null) {
+            return;
+        }
         for (long position = log.applied() + 1; position <= log.end(); position++) {
             logged.add(log.hashAt(position));
         }
@@ -124,12 +128,23 @@ public final class SimulatedFileSystem {
         int pid = FIRST_PID + node.nodeId() + 1000 * bootPids++;
         try {
             Tree tree = store.open(all.logOf(node.nodeId()), new Stamp(0, wallClock(), elapsedSeconds()));
-            FileSystemProcess started = new FileSystemProcess(this, pid, tree, CommitLog.open(tree, store.logFile()));
+            FileSystemProcess started =
+                    new FileSystemProcess(this, pid, tree, hasCommitLog ? CommitLog.open(tree, store.logFile()) : null);
             process = started;
+            if (!hasCommitLog) {
+                all.history().hasNoCommitLog(started.id());
+            }
             started.start();
         } catch (DamagedTreeException | StoreException failed) {
             all.doesNotStart(this, String.valueOf(failed.getMessage()));
         }
+    }
+
+    /** Kills the process and starts another release, with or without a commit log. */
+    public void restart(boolean withCommitLog) {
+        kill();
+        hasCommitLog = withCommitLog;
+        start();
     }
 
     /** SIGSTOP; nothing if none runs. */

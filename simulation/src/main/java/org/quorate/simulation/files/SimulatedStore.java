@@ -27,9 +27,10 @@ public final class SimulatedStore implements TreeStore {
     private final NavigableMap<Long, Row> rows = new TreeMap<>(Long::compareUnsigned);
     private final TreeLineage lineage;
     private final Listener listener;
-    private final LogStorage logFile = new SimulatedLogFile(() -> this.isFailing);
+    private final LogStorage logFile = new SimulatedLogFile(() -> this.isLogFailing);
     private Point state;
     private boolean isFailing;
+    private boolean isLogFailing;
 
     /** Hears of each new state of the stored tree, before the process can show it. */
     interface Listener {
@@ -48,8 +49,9 @@ public final class SimulatedStore implements TreeStore {
         return logFile;
     }
 
-    /** Whether every commit from now on fails. */
+    /** Whether every commit from now on fails. On a full disk the commit log may still have room in its last block. */
     public void setFailing(boolean failing) {
+        isLogFailing = failing && state.version() % 2 == 0;
         isFailing = failing;
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.simulation.files;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,13 +15,16 @@ import org.quorate.simulation.files.TreeLineage.Point;
  * No two sides act at once, and nothing that was shown is rolled back (docs/guarantees.md). This is checked whenever a tree changes:
  *
  * <ul>
- *   <li>A change is applied for the first time only when all members of the group, or nodes with a majority of the votes, have stored it.
+ *   <li>A change is applied for the first time only by a quorate group, and only when all its members, or nodes with a majority of the votes, have stored it.
  *   <li>No two changes continue the same state of the tree.
  *   <li>A tree is replaced only by one that continues it.
  * </ul>
  *
  * <p>The one exception is the documented one: a group writes in which no node has stored the other change. The first rule makes that
  * impossible between groups that have a majority of the votes.
+ *
+ * <p>A mixed group applies a change on delivery, so the first rule does not hold in it, and all its members count as having the change. A
+ * script that breaks the ring of such a group can therefore show how pmxcfs loses a write.
  */
 final class SingleHistory {
 
@@ -34,8 +38,14 @@ final class SingleHistory {
     private final FileSystems all;
     private final Map<Point, Commit> commits = new HashMap<>();
 
+    private final Set<ProcessId> withoutCommitLog = new HashSet<>();
+
     SingleHistory(FileSystems all) {
         this.all = all;
+    }
+
+    void hasNoCommitLog(ProcessId process) {
+        withoutCommitLog.add(process);
     }
 
     /** A process is storing a change that gives its tree this state. Returns null if nothing is wrong. */
@@ -46,8 +56,13 @@ final class SingleHistory {
         }
         Set<Integer> group = new TreeSet<>();
         process.members().stream().map(ProcessId::nodeId).forEach(group::add);
-        Set<Integer> keepers = keepers(process.commitLog());
+        Set<Integer> keepers =
+                process.members().stream().anyMatch(withoutCommitLog::contains) ? group : keepers(process.commitLog());
         commits.put(point, new Commit(group, keepers));
+        if (!process.wasGroupQuorate()) {
+            return violation("node %d shows version %d, which the group %s has made without quorum"
+                    .formatted(process.nodeId(), point.version(), group));
+        }
         if (!keepers.containsAll(group) && !all.isMajorityOf(keepers)) {
             return violation("node %d shows version %d, which only nodes %s of the group %s have stored"
                     .formatted(process.nodeId(), point.version(), keepers, group));
@@ -63,9 +78,9 @@ final class SingleHistory {
     }
 
     /** Returns the nodes that have had the change in their commit logs which the given log is about to apply. */
-    private Set<Integer> keepers(CommitLog applying) {
+    private Set<Integer> keepers(@Nullable CommitLog applying) {
         Set<Integer> keepers = new TreeSet<>();
-        if (applying.end() > applying.applied()) {
+        if (applying != null && applying.end() > applying.applied()) {
             long hash = applying.hashAt(applying.applied() + 1);
             all.machines().stream()
                     .filter(machine -> machine.hasLogged(hash))

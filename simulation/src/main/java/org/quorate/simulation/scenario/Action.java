@@ -437,7 +437,11 @@ public sealed interface Action {
         RESUMED,
         /** Its disk refuses every write. */
         FAILING,
-        SOUND
+        SOUND,
+        /** Its process is restarted as one without a commit log, like pmxcfs, which makes its group a mixed one. */
+        DOWNGRADED,
+        /** Its process is restarted as one with a commit log. */
+        UPGRADED
     }
 
     /** Something happens to the cluster file system of a node, or to its process. */
@@ -455,6 +459,8 @@ public sealed interface Action {
                 case RESUMED -> files.resume();
                 case FAILING -> files.store().setFailing(true);
                 case SOUND -> files.store().setFailing(false);
+                case DOWNGRADED -> files.restart(false);
+                case UPGRADED -> files.restart(true);
             }
         }
 

@@ -1,0 +1,227 @@
+package org.quorate.clusterfs.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.clusterfs.journal.TreeVersion;
+import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.message.Decoded;
+import org.quorate.clusterfs.message.Message;
+import org.quorate.clusterfs.message.OperationBody;
+import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.store.CommitLogFile;
+import org.quorate.clusterfs.tree.Operation;
+import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.StoreException;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.clusterfs.tree.TreeStore;
+
+/** What a start makes of the commit log's file, wherever the process before was killed. */
+class CommitLogTest {
+    private static final LogState.Term TERM = new LogState.Term(7, true);
+
+    @TempDir
+    Path directory;
+
+    private Tree tree;
+    private CommitLogFile storage;
+    private CommitLog log;
+    private long count;
+
+    @BeforeEach
+    void beginATerm() throws StoreException {
+        tree = newTree();
+        storage = new CommitLogFile(directory.resolve("config.db"));
+        log = CommitLog.open(tree, storage);
+        log.promise(TERM.number());
+        log.adopt(log.state().inTerm(TERM));
+    }
+
+    @AfterEach
+    void close() throws StoreException {
+        storage.close();
+    }
+
+    private static Tree newTree() throws StoreException {
+        return Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1000, 0));
+    }
+
+    private Path file() {
+        return directory.resolve("changes/commit.log");
+    }
+
+    private Proposal proposal(Operation operation) {
+        return new Proposal(
+                new ProcessId(2, 1002),
+                new Message.Normal(
+                        OperationBody.subtype(operation), 1, 2000, ++count, OperationBody.encode(operation)));
+    }
+
+    private void receive(String... names) throws StoreException {
+        for (String name : names) {
+            log.append(proposal(create(name)));
+        }
+    }
+
+    private static Operation create(String name) {
+        return new Operation.Create(TreePath.of(name));
+    }
+
+    private void applyFirst() {
+        var _ = tree.apply(log.first().operation(tree), log.first().stamp(0));
+    }
+
+    private CommitLog restarted() throws StoreException {
+        return CommitLog.open(tree, storage);
+    }
+
+    private void assertRestartsAs(Ack expected, long applied) throws StoreException {
+        CommitLog restarted = restarted();
+        assertThat(restarted.ack()).isEqualTo(expected);
+        assertThat(restarted.applied()).isEqualTo(applied);
+        assertThat(restarted.promised()).isEqualTo(TERM.number());
+        assertThat(restarted.state().term()).isEqualTo(TERM);
+    }
+
+    @Test
+    void whatWasAcknowledgedIsThereAfterAKillAtAnyStep() throws StoreException {
+        receive("a", "a", "b");
+        assertRestartsAs(log.ack(), 0);
+        log.confirm(3);
+        // The second change is refused and leaves the tree as it is, so it does no harm to apply it again.
+        for (long applied : List.of(1L, 1L, 3L)) {
+            applyFirst();
+            assertRestartsAs(log.ack(), applied);
+            log.markApplied();
+            assertRestartsAs(log.ack(), log.applied());
+        }
+    }
+
+    @Test
+    void aTornRecordIsIgnored() throws Exception {
+        receive("a");
+        Ack acknowledged = log.ack();
+        long whole = Files.size(file());
+        receive("b");
+        byte[] bytes = Files.readAllBytes(file());
+
+        for (int length = (int) whole; length < bytes.length; length++) {
+            Files.write(file(), Arrays.copyOf(bytes, length));
+            assertRestartsAs(acknowledged, 0);
+        }
+    }
+
+    @Test
+    void aKillDuringATakeoverLeavesTheLogOfWhicheverTreeIsStored() throws StoreException {
+        receive("a", "b");
+        Tree leaders = newTree();
+        var _ = leaders.apply(create("x"), new Stamp(3, 3000, 0));
+        var _ = leaders.apply(log.first().operation(leaders), log.first().stamp(0));
+        LogState next = log.state().skip(1, TreeVersion.of(leaders.root()));
+
+        log.prepareTakeover(next);
+
+        assertRestartsAs(log.ack(), 0);
+        assertThat(CommitLog.open(leaders, storage).applied()).isEqualTo(1);
+        assertThat(CommitLog.open(leaders, storage).end()).isEqualTo(2);
+    }
+
+    @Test
+    void nothingIsReplayedOnACopyOfTheDatabaseThatWasPutBack() throws StoreException {
+        receive("a", "b");
+        applyFirst();
+        log.markApplied();
+
+        assertThat(CommitLog.open(newTree(), storage).state().pending()).isEmpty();
+    }
+
+    @Test
+    void localModeAppliesWhatIsPendingAndLeavesAForkUntilAnotherReleaseWritesInACluster() throws StoreException {
+        receive("a");
+        long end = log.ack().hash();
+
+        restarted().enterLocalMode(42, 0);
+        var _ = tree.applyLocally(create("b"), new Stamp(0, 3000, 0));
+
+        assertThat(tree.find(TreePath.of("a"))).isNotNull();
+        assertThat(restarted().fork()).isEqualTo(new Fork(42, true, 1, List.of(LogState.UNKNOWN_HASH, end)));
+
+        var _ = tree.apply(create("c"), new Stamp(3, 4000, 0));
+        assertThat(restarted().fork()).isNull();
+    }
+
+    @Test
+    void theFileStaysSmallAndTheLogIsBounded() throws Exception {
+        Operation large = new Operation.Write(TreePath.of("none"), 0, new byte[128 << 10], false);
+        for (int i = 0; i < 100; i++) {
+            log.append(proposal(large));
+            log.markApplied();
+        }
+        assertThat(Files.size(file())).isLessThan(5 << 20);
+        assertRestartsAs(log.ack(), 100);
+
+        for (int i = 0; i < 1024; i++) {
+            assertThat(log.isFull()).isFalse();
+            receive("a");
+        }
+        assertThat(log.isFull()).isTrue();
+    }
+
+    @Test
+    void aFileThatCannotBeWrittenIsNamed() throws Exception {
+        Files.delete(file());
+        CommitLog next = restarted();
+        Files.createDirectories(file().resolve("in-the-way"));
+
+        assertThatThrownBy(next::ensureStored)
+                .isInstanceOf(StoreException.class)
+                .hasMessageContaining("cannot write " + file());
+    }
+
+    @Test
+    void damagedMessagesAndFilesAreRefusedWithoutAnException() throws Exception {
+        receive("a", "b");
+        Hello hello =
+                new Hello(Authority.FORCED, 9, log.state().withFork(log.state().forkUnder(Authority.FORCED, 1)));
+        assertThat(Hello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
+        byte[] file = Files.readAllBytes(file());
+        Random random = new Random(1);
+        int refused = 0;
+
+        for (int i = 0; i < 20_000; i++) {
+            if (Hello.decode(damaged(hello.encode(), random)) instanceof Decoded.Value<Hello>(Hello decoded)) {
+                LogState state = decoded.log();
+                assertThat(new Recovery(List.of(state, log.state()), List.of())
+                                .continuing(state)
+                                .tree())
+                        .isEqualTo(state.tree());
+            } else {
+                refused++;
+            }
+            assertThat(new LogRecords(damaged(file, random))
+                            .stateFor(TreeVersion.of(tree.root()))
+                            .pending())
+                    .hasSizeLessThanOrEqualTo(2);
+        }
+
+        assertThat(refused).isBetween(1, 19_999);
+        assertThat(Ack.decode(new byte[23])).isInstanceOf(Decoded.Malformed.class);
+        assertThat(Ack.decode(new Ack(1, 0, 2).encode())).isInstanceOf(Decoded.Malformed.class);
+    }
+
+    private static byte[] damaged(byte[] whole, Random random) {
+        byte[] bytes = Arrays.copyOf(whole, random.nextInt(4) == 0 ? 1 + random.nextInt(whole.length) : whole.length);
+        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+        return bytes;
+    }
+}
