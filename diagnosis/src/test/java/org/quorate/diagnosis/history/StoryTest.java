@@ -42,6 +42,17 @@ class StoryTest {
     }
 
     @Test
+    void anExitNoticeIsReportedAsACrash() {
+        ward.log(1, 9000, "A processor failed, forming new configuration: node 3 has exited, as its machine reports.");
+        for (long node : List.of(1L, 2L)) {
+            ward.log(node, 8990, "A new membership (1.d) was formed. Members left: 3").log(
+                    node, 8990, "Failed to receive the leave message. failed: 3");
+        }
+        assertThat(story())
+                .containsExactly("pvhp1 and pvhp2 went on without pvhp3, whose daemon had crashed (ring 1.d).");
+    }
+
+    @Test
     void aWrongClockDoesNotChangeTheOrder() {
         ward.log(1, 20_000, "Corosync Cluster Engine 3.1.7 starting up");
         ward.skew(2, 600_000).log(2, 30_000 - 600_000, "Corosync Cluster Engine exiting normally");
