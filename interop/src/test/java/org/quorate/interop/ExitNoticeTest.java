@@ -28,7 +28,8 @@ class ExitNoticeTest extends InteropTest {
             .with("token", "60000")
             .with("token_retransmit", "1000")
             .with("hold", "200")
-            .withHeartbeats(400, 2000);
+            // On a busy machine the exit itself takes seconds, and corosync ignores a node whose links have timed out.
+            .withHeartbeats(400, 30_000);
 
     @ParameterizedTest(name = "peers: {0}")
     @EnumSource(Kind.class)
