@@ -28,7 +28,8 @@ class ExitNoticeTest extends InteropTest {
             .with("token", "60000")
             .with("token_retransmit", "1000")
             .with("hold", "200")
-            // On a busy machine the exit itself takes seconds, and corosync ignores a node whose links have timed out.
+            // On an overloaded machine the notice can take seconds, and corosync ignores a node whose links have timed
+            // out.
             .withHeartbeats(400, 30_000);
 
     @ParameterizedTest(name = "peers: {0}")
@@ -260,7 +261,12 @@ class ExitNoticeTest extends InteropTest {
         Deadline.in(LIMIT)
                 .await(
                         "a ring without node 3",
-                        () -> cluster.node(1).log().linesWith("Members left: 3").count() > earlier,
+                        () -> cluster.node(1)
+                                        .log()
+                                        .linesWith("Members left:")
+                                        .filter(line -> line.endsWith(" 3"))
+                                        .count()
+                                > earlier,
                         cluster::describe);
     }
 }
