@@ -1,8 +1,10 @@
 package org.quorate.clusterfs.commit;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -13,6 +15,7 @@ public final class AckTable {
     private static final Ack NOTHING = new Ack(0, 0, 0);
 
     private final Map<ProcessId, Ack> acks = new TreeMap<>();
+    private final Set<ProcessId> heard = new HashSet<>();
     private final Predicate<List<ProcessId>> isInEveryQuorum;
 
     /** @param isInEveryQuorum whether every possible quorum has the node of one of the given members in it */
@@ -24,6 +27,12 @@ public final class AckTable {
     /** Notes an acknowledgement. That of a process which is no member counts for nothing. */
     public void put(ProcessId member, Ack ack) {
         acks.replace(member, ack);
+        heard.add(member);
+    }
+
+    /** Returns whether every member has sent an acknowledgement, and so has adopted the term. */
+    public boolean hasHeardFromAll() {
+        return heard.containsAll(acks.keySet());
     }
 
     /** Returns the position up to which every member has the log. */

@@ -40,6 +40,8 @@ public final class CommitLog {
     private boolean isFileCurrent;
 
     private long appendedBytes;
+    private long oldestAtLastCall;
+    private long syncedHash;
 
     private CommitLog(Tree tree, LogStorage storage) {
         this.tree = tree;
@@ -116,7 +118,7 @@ public final class CommitLog {
         return pending.getFirst().proposal();
     }
 
-    /** Returns null if a majority has accepted every change in the tree. */
+    /** Returns null if the tree is not known to have been changed without a majority. */
     public @Nullable Fork fork() {
         return fork;
     }
@@ -157,15 +159,40 @@ public final class CommitLog {
     /** Notes the log that will hold once the leader's tree has replaced this one, in case the process is killed before {@link #adopt}. */
     public void prepareTakeover(LogState next) throws StoreException {
         ensureStored();
-        append(LogRecords.takeover(next));
+        append(LogRecords.takeover(next), false);
     }
 
     /** Replaces the whole log by one that belongs to the present tree. */
     public void adopt(LogState next) throws StoreException {
-        // The beginning and the end of a fork must survive a power failure.
-        isFileCurrent &= Objects.equals(fork, next.fork());
+        // A forced fork decides which tree wins, so its beginning and its end must survive a power failure.
+        isFileCurrent &= Objects.equals(fork, next.fork()) || !(isForced(fork) || isForced(next.fork()));
         set(next);
         write(LogRecords.state(promised, next));
+    }
+
+    private static boolean isForced(@Nullable Fork fork) {
+        return fork != null && fork.isForced();
+    }
+
+    public void setFork(@Nullable Fork next) throws StoreException {
+        if (!Objects.equals(fork, next)) {
+            adopt(state().withFork(next));
+        }
+    }
+
+    /**
+     * Is called about once a second, and syncs the file if a change has been pending since the last call. Other changes reach the tree's
+     * journal at once, which is synced by itself.
+     */
+    public void syncIfStalled() throws StoreException {
+        long oldest =
+                pending.isEmpty() ? LogState.UNKNOWN_HASH : pending.getFirst().hash();
+        if (!pending.isEmpty() && oldest == oldestAtLastCall && hashAt(end()) != syncedHash) {
+            ensureStored();
+            append(new byte[0], true);
+            syncedHash = hashAt(end());
+        }
+        oldestAtLastCall = oldest;
     }
 
     /**
@@ -176,8 +203,7 @@ public final class CommitLog {
      * @param localSeconds this node's monotonic clock
      */
     public void enterLocalMode(long id, long localSeconds) throws StoreException {
-        LogState state = state();
-        adopt(state.withFork(state.forkUnder(Authority.FORCED, id)));
+        setFork(state().forkUnder(Authority.FORCED, id));
         while (!pending.isEmpty()) {
             var _ = tree.apply(first().operation(tree), first().stamp(localSeconds));
             if (tree.hasFailed()) {
@@ -200,16 +226,16 @@ public final class CommitLog {
     private void write(byte[] record) throws StoreException {
         isFileCurrent &= appendedBytes < COMPACT_AFTER_BYTES + pendingBytes;
         if (isFileCurrent) {
-            append(record);
+            append(record, false);
         } else {
             ensureStored();
         }
     }
 
-    private void append(byte[] record) throws StoreException {
+    private void append(byte[] record, boolean isDurable) throws StoreException {
         isFileCurrent = false;
         // After a power failure a forced fork is recognized only if the tree is at most one change ahead of the log.
-        storage.append(record, fork != null && fork.isForced());
+        storage.append(record, isDurable || isForced(fork));
         isFileCurrent = true;
         appendedBytes += record.length;
     }

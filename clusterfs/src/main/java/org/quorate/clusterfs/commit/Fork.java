@@ -3,19 +3,46 @@ package org.quorate.clusterfs.commit;
 import java.util.List;
 
 /**
- * The point from which a tree was changed without a majority of the nodes, so that other nodes may have continued it differently.
+ * The last point from which a tree was changed without a majority of the nodes, so that other nodes may have continued it differently.
  *
  * @param id distinguishes the forks of two partitions that begin at the same version
- * @param isForced whether it was changed without a real quorum: in local mode, or under lowered expected votes
- * @param base the last version of the tree before that, unsigned
+ * @param base the last version of the tree before the fork, unsigned; of an accepted fork, its last version
+ * @param term the number of the log's term at the base
  * @param inherited the hashes of the commit log at the base and after each change that was pending then. The fork includes these changes,
  *     so it lacks nothing of a node whose log ends with one of the hashes
  */
-public record Fork(long id, boolean isForced, long base, List<Long> inherited) {
+public record Fork(long id, Kind kind, long base, long term, List<Long> inherited) {
+
+    /** Who has made the changes since the base. The ordinals are on the wire. */
+    public enum Kind {
+        /** A real quorum without a majority of running file systems. */
+        QUORUM,
+        /** A node in local mode, or a partition with lowered expected votes. */
+        FORCED,
+        /** It began as a forced one, and a real quorum has continued it. */
+        FORCED_THEN_QUORUM,
+        /** A majority has taken the tree over. The fork is remembered so that nodes which were part of it are recognized. */
+        ACCEPTED
+    }
 
     /** Copies the list. */
     public Fork {
         inherited = List.copyOf(inherited);
+    }
+
+    /** Returns whether the tree has changes that no real quorum wrote and no majority has accepted. */
+    public boolean isForced() {
+        return kind == Kind.FORCED || kind == Kind.FORCED_THEN_QUORUM;
+    }
+
+    /** Returns the fork after a real quorum has changed the tree. */
+    public Fork continuedByQuorum() {
+        return kind == Kind.FORCED ? new Fork(id, Kind.FORCED_THEN_QUORUM, base, term, inherited) : this;
+    }
+
+    /** Returns the fork after a majority has taken over the tree at this version. */
+    public Fork acceptedAt(long version) {
+        return kind == Kind.ACCEPTED ? this : new Fork(id, Kind.ACCEPTED, version, term, List.of());
     }
 
     /** Returns whether the fork includes the state of a log that has this hash. */

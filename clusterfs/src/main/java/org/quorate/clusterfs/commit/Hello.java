@@ -1,30 +1,49 @@
 package org.quorate.clusterfs.commit;
 
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.quorate.clusterfs.message.Decoded;
+import org.quorate.clusterfs.message.ProcessId;
 
 /**
  * What a member sends before its state in each exchange. The message also tells the others that its sender acknowledges changes.
  *
  * @param authority the right by which the group may write, in the sender's view
  * @param promised the highest term number in which the sender has agreed to take part
+ * @param logged for each member, the count of its last message that the sender has put into its log
  */
-public record Hello(Authority authority, long promised, LogState log) {
+public record Hello(Authority authority, long promised, LogState log, Map<ProcessId, Long> logged) {
+
+    /** Copies the map. */
+    public Hello {
+        logged = Map.copyOf(logged);
+    }
 
     public byte[] encode() {
-        return new LogCodec.Writer()
+        LogCodec.Writer writer = new LogCodec.Writer()
                 .u8(authority.ordinal())
                 .u64(promised)
                 .state(log)
-                .toBytes();
+                .u32(logged.size());
+        new TreeMap<>(logged)
+                .forEach((member, count) ->
+                        writer.u32(member.nodeId()).u32(member.pid()).u64(count));
+        return writer.toBytes();
     }
 
     public static Decoded<Hello> decode(byte[] bytes) {
-        return LogCodec.decode("a hello", bytes, in -> {
-            int authority = Byte.toUnsignedInt(in.get());
-            if (authority >= Authority.values().length) {
-                throw new IllegalArgumentException("unknown authority " + authority);
-            }
-            return new Hello(Authority.values()[authority], in.getLong(), LogCodec.state(in));
-        });
+        return LogCodec.decode(
+                "a hello",
+                bytes,
+                in -> new Hello(
+                        LogCodec.constant(in, Authority.values()), in.getLong(), LogCodec.state(in), logged(in)));
+    }
+
+    private static Map<ProcessId, Long> logged(ByteBuffer in) {
+        return LogCodec.list(in, each -> Map.entry(new ProcessId(each.getInt(), each.getInt()), each.getLong()))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
     }
 }

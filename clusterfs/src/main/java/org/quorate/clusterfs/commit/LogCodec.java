@@ -61,8 +61,9 @@ final class LogCodec {
             u8(fork == null ? 0 : 1);
             if (fork != null) {
                 u64(fork.id())
-                        .u8(fork.isForced() ? 1 : 0)
+                        .u8(fork.kind().ordinal())
                         .u64(fork.base())
+                        .u64(fork.term())
                         .u32(fork.inherited().size());
                 fork.inherited().forEach(this::u64);
             }
@@ -114,11 +115,25 @@ final class LogCodec {
         }
         Fork fork = in.get() == 0
                 ? null
-                : new Fork(in.getLong(), in.get() != 0, in.getLong(), list(in, ByteBuffer::getLong));
+                : new Fork(
+                        in.getLong(),
+                        constant(in, Fork.Kind.values()),
+                        in.getLong(),
+                        in.getLong(),
+                        list(in, ByteBuffer::getLong));
         return new LogState(term, applied, hash, confirmed, pending, tree, fork);
     }
 
-    private static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> reader) {
+    static <T extends Enum<T>> T constant(ByteBuffer in, T[] constants) {
+        int ordinal = Byte.toUnsignedInt(in.get());
+        if (ordinal >= constants.length) {
+            throw new IllegalArgumentException("there is no %s %d"
+                    .formatted(constants[0].getDeclaringClass().getSimpleName(), ordinal));
+        }
+        return constants[ordinal];
+    }
+
+    static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> reader) {
         List<T> list = new ArrayList<>();
         for (int left = count(in); left > 0; left--) {
             list.add(reader.apply(in));

@@ -2,7 +2,6 @@ package org.quorate.clusterfs.commit;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.journal.TreeVersion;
@@ -16,7 +15,7 @@ import org.quorate.clusterfs.journal.TreeVersion;
  * @param confirmed the position up to which this node knows that a majority has the same changes; at least {@code applied}
  * @param pending the changes after {@code applied}, in order
  * @param tree the state of the tree to which the pending changes belong
- * @param fork null if a majority has accepted every change in the tree
+ * @param fork null if the tree is not known to have been changed without a majority
  */
 public record LogState(
         Term term,
@@ -66,17 +65,23 @@ public record LogState(
      * @param id for a fork that begins now
      */
     public @Nullable Fork forkUnder(Authority authority, long id) {
-        boolean isForced = authority == Authority.FORCED;
+        Fork open = openFork();
         return switch (authority) {
             case NONE -> fork;
-            case FORCED, QUORUM ->
-                fork != null && (fork.isForced() || !isForced)
-                        ? fork
-                        : new Fork(id, isForced, tree.version(), hashes());
-            // A majority has compared its trees with the fork and accepts it. A smaller group may not have met the one
-            // that wrote last.
-            case MAJORITY -> null;
+            case FORCED -> open != null && open.isForced() ? open : forked(id, Fork.Kind.FORCED);
+            case QUORUM -> open != null && tree.version() != open.base() ? open : forked(id, Fork.Kind.QUORUM);
+            // A forced fork is accepted only when the members have acknowledged that they have the tree, because it
+            // must yield until then.
+            case MAJORITY -> open == null || open.isForced() ? fork : open.acceptedAt(tree.version());
         };
+    }
+
+    private Fork forked(long id, Fork.Kind kind) {
+        return new Fork(id, kind, tree.version(), term.number(), hashes());
+    }
+
+    private @Nullable Fork openFork() {
+        return fork == null || fork.kind() == Fork.Kind.ACCEPTED ? null : fork;
     }
 
     /**
@@ -85,21 +90,23 @@ public record LogState(
      * @param leaders the fork of the leader's tree
      */
     public OptionalLong divergenceFrom(@Nullable Fork leaders) {
-        if (Objects.equals(fork, leaders)) {
+        Fork own = openFork();
+        if (own != null && leaders != null && own.id() == leaders.id()) {
+            return leaders.kind() == Fork.Kind.ACCEPTED ? ifAheadOf(leaders) : OptionalLong.empty();
+        }
+        if (leaders != null && leaders.inherits(hash) && (own == null || own.kind() == Fork.Kind.QUORUM)) {
             return OptionalLong.empty();
         }
-        if (fork != null && tree.version() != fork.base()) {
-            return OptionalLong.of(fork.base());
+        if (own != null && ifAheadOf(own).isPresent()) {
+            return ifAheadOf(own);
         }
-        return leaders != null && Long.compareUnsigned(tree.version(), leaders.base()) > 0 && !leaders.inherits(hash)
-                ? OptionalLong.of(leaders.base())
-                : OptionalLong.empty();
+        return leaders == null || leaders.kind() == Fork.Kind.ACCEPTED ? OptionalLong.empty() : ifAheadOf(leaders);
     }
 
-    /** Returns null unless the tree was changed in local mode or under lowered expected votes. */
-    @Nullable
-    Fork forcedFork() {
-        return fork != null && fork.isForced() ? fork : null;
+    private OptionalLong ifAheadOf(Fork point) {
+        return Long.compareUnsigned(tree.version(), point.base()) > 0
+                ? OptionalLong.of(point.base())
+                : OptionalLong.empty();
     }
 
     /** Returns the hash at {@code applied}, followed by the hash after each pending change. */

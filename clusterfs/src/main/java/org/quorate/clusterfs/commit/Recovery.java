@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.journal.TreeVersion;
 
@@ -45,21 +46,49 @@ public final class Recovery {
      * least one member does not yield.
      */
     public boolean yields(LogState log) {
-        Fork fork = log.forcedFork();
+        Fork fork = log.fork();
         return fork != null
+                && fork.isForced()
                 && Stream.concat(logs.stream(), withoutLog.stream())
                         .anyMatch(other -> !other.tree().equals(log.tree()) && isMissingIn(fork, other));
     }
 
     private static boolean isMissingIn(Fork fork, LogState other) {
-        Fork theirs = other.forcedFork();
-        if (theirs != null) {
-            return Long.compareUnsigned(theirs.base(), fork.base()) > 0;
+        Fork theirs = other.fork();
+        if (theirs != null && theirs.isForced()) {
+            return outranks(theirs, fork);
         }
-        // A pending change may have been committed by a node that is absent.
-        long reach = other.tree().version() + other.pending().size();
-        return Long.compareUnsigned(reach, fork.base()) > 0
-                && !fork.inherits(other.hashes().getLast());
+        // An absent node may have committed a pending change. If the fork's node was in that term and lacks the change,
+        // only by confirmation.
+        int pending = other.term().number() > fork.term()
+                ? other.pending().size()
+                : (int) (other.confirmed() - other.applied());
+        long common = theirs != null && theirs.id() == fork.id() ? theirs.base() : fork.base();
+        return Long.compareUnsigned(other.tree().version() + pending, common) > 0
+                && !fork.inherits(other.hashes().get(pending));
+    }
+
+    /** Of two forced trees, the one with the later write of a real quorum counts for more. */
+    private static boolean outranks(Fork one, Fork other) {
+        int byBase = Long.compareUnsigned(one.base(), other.base());
+        return byBase > 0 || (byBase == 0 && one.kind().compareTo(other.kind()) > 0);
+    }
+
+    /**
+     * Returns the version up to which a member has to apply its pending changes, because the best tree has some of them and its log does not
+     * say which. That is so after a power failure of the node with that tree. Returns empty in all other cases.
+     */
+    public OptionalLong catchUp(LogState log) {
+        LogState best = best().orElse(log);
+        TreeVersion tree = best.tree();
+        long behind = tree.version() - log.tree().version();
+        boolean hasSome = best.hash() == LogState.UNKNOWN_HASH
+                && behind > 0
+                && log.pending().stream()
+                        .skip(behind - 1)
+                        .anyMatch(change -> change.sender().nodeId() == tree.writer()
+                                && change.message().time() == tree.mtime());
+        return hasSome ? OptionalLong.of(tree.version()) : OptionalLong.empty();
     }
 
     /** Returns the log of the member that has the best tree, unless a member without a log has a tree of a higher version. */

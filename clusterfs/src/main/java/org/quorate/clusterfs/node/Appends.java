@@ -112,6 +112,11 @@ final class Appends {
         this.answerWithin = answerWithin;
     }
 
+    /** Returns whether a member is appending to the file in its turn, or waits for one. */
+    boolean hasTurns(TreePath path) {
+        return files.containsKey(path);
+    }
+
     void setTime(long seconds) {
         now = seconds;
     }

@@ -151,9 +151,16 @@ public final class ClusterWriting implements Writing {
 
     @Override
     public void append(TreePath path, byte[] data, Consumer<Result> caller) {
-        if (!mayBeSafe()) {
+        // The holder of a turn from a mixed group may still correct the file, and that would cut off an atomic append.
+        if (appends.hasTurns(path) || !appendUnlessMixed(path, data, caller)) {
             appendInTurn(path, data, caller);
-            return;
+        }
+    }
+
+    /** Returns whether the append was taken, so that the caller will be answered. */
+    private boolean appendUnlessMixed(TreePath path, byte[] data, Consumer<Result> caller) {
+        if (!mayBeSafe()) {
+            return false;
         }
         appendAtomically(path, data, result -> {
             // The group has turned out to be mixed, and every member has refused the message.
@@ -163,14 +170,7 @@ public final class ClusterWriting implements Writing {
                 caller.accept(result);
             }
         });
-    }
-
-    private boolean appendUnlessMixed(TreePath path, byte[] data, Consumer<Result> caller) {
-        boolean isUnmixed = mayBeSafe();
-        if (isUnmixed) {
-            append(path, data, caller);
-        }
-        return isUnmixed;
+        return true;
     }
 
     private boolean mayBeSafe() {

@@ -23,20 +23,11 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
      * @param expected the highest expected votes of a node in the ring
      * @param present the votes of the ring, with those of a QDevice that votes for it
      * @param device the votes of a QDevice, cast or not
+     * @param needsMajority whether only a majority of the configured votes can be quorate, unless an operator lowers the votes
      */
-    public record Count(int expected, int present, int device, Policy policy) {
+    public record Count(int expected, int present, int device, boolean needsMajority) {
         /** Nothing is known, so no group but the whole one is trusted to keep a change. */
-        public static final Count UNKNOWN = new Count(0, 0, 0, Policy.SHRINKING);
-    }
-
-    /** What besides a majority of the configured votes can make a partition quorate. */
-    public enum Policy {
-        /** Nothing can. */
-        MAJORITY,
-        /** A tie breaker can, or a QDevice with {@code master_wins}. */
-        TIE_BREAKER,
-        /** The quorum may fall by itself: with {@code two_node}, {@code last_man_standing} or {@code allow_downscale}. */
-        SHRINKING
+        public static final Count UNKNOWN = new Count(0, 0, 0, false);
     }
 
     /** Nothing is known of the nodes. */
@@ -77,17 +68,18 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
         if (!holdsWith(members)) {
             return Authority.NONE;
         }
-        if (2 * configuredVotes(members) > total()) {
-            return Authority.MAJORITY;
-        }
         long all = total() + count.device();
-        boolean isForced = count.policy() != Policy.SHRINKING && count.expected() < all && 2L * count.present() <= all;
-        return isForced ? Authority.FORCED : Authority.QUORUM;
+        // last_man_standing and allow_downscale lower the votes as an operator does, and the count does not tell who
+        // did it.
+        if (count.expected() > 0 && count.expected() < all && 2L * count.present() <= all) {
+            return Authority.FORCED;
+        }
+        return 2 * configuredVotes(members) > total() ? Authority.MAJORITY : Authority.QUORUM;
     }
 
     /** Returns whether no partition can be quorate without the node of one of these members, unless an operator lowers the votes. */
     public boolean isInEveryQuorum(List<ProcessId> members) {
-        return count.policy() == Policy.MAJORITY && 2 * configuredVotes(members) > total() + count.device();
+        return count.needsMajority() && 2 * configuredVotes(members) > total() + count.device();
     }
 
     private long total() {

@@ -9,7 +9,9 @@ import java.util.Set;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.Ack;
 import org.quorate.clusterfs.commit.AckTable;
+import org.quorate.clusterfs.commit.Authority;
 import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.Fork;
 import org.quorate.clusterfs.commit.Proposal;
 import org.quorate.clusterfs.message.Extension;
 import org.quorate.clusterfs.message.ProcessId;
@@ -33,6 +35,7 @@ final class Committer {
     private final Map<Long, Long> callers = new LinkedHashMap<>();
 
     private AckTable acks = new AckTable(List.of(), members -> false);
+    private Authority authority = Authority.NONE;
     private long committed;
     private Ack sent = new Ack(0, 0, 0);
 
@@ -54,7 +57,8 @@ final class Committer {
     }
 
     /** The log has been replaced at the end of an exchange. Callers whose changes are no longer pending learn nothing of their result. */
-    void begin() {
+    void begin(Authority ofTerm) {
+        authority = ofTerm;
         acks = new AckTable(machine.members().all(), files.quorum()::isInEveryQuorum);
         committed = log.applied();
         sent = new Ack(log.applied(), log.hashAt(log.applied()), log.applied());
@@ -74,6 +78,11 @@ final class Committer {
     /** All members have adopted the term. */
     void open() throws StoreException {
         isOpen = true;
+        Fork fork = log.fork();
+        if (fork != null && fork.isForced() && authority == Authority.MAJORITY) {
+            // The fork is accepted when all members have shown that they have its tree.
+            repeatAck();
+        }
         advance();
     }
 
@@ -124,7 +133,21 @@ final class Committer {
             acknowledge();
         }
         if (files.quorum().isQuorate()) {
+            updateFork();
             applyUpTo(committed);
+        }
+    }
+
+    private void updateFork() throws StoreException {
+        Fork fork = log.fork();
+        if (fork == null || !fork.isForced()) {
+            return;
+        }
+        boolean commits = log.applied() < committed;
+        if (authority == Authority.MAJORITY && (commits || machine.members().isAlone() || acks.hasHeardFromAll())) {
+            log.setFork(fork.acceptedAt(files.tree().root().version()));
+        } else if (authority == Authority.QUORUM && commits) {
+            log.setFork(fork.continuedByQuorum());
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.Authority;
@@ -67,10 +68,6 @@ final class HelloRound {
         return members.stream().filter(this::isAwaited).toList();
     }
 
-    long forkId() {
-        return forkId;
-    }
-
     boolean isMixed() {
         return !others.isEmpty();
     }
@@ -101,6 +98,17 @@ final class HelloRound {
     /** Returns whether a member that sent a hello must not lead. */
     boolean yields(ProcessId member) {
         return recovery().yields(logOf(member));
+    }
+
+    /** See {@link Recovery#catchUp}. */
+    OptionalLong catchUp(ProcessId member) {
+        return recovery().catchUp(logOf(member));
+    }
+
+    /** Returns whether a member had a message in its log before this exchange. */
+    boolean wasLogged(ProcessId sender, long count) {
+        return hellos.values().stream()
+                .anyMatch(hello -> count <= hello.logged().getOrDefault(sender, 0L));
     }
 
     @Nullable

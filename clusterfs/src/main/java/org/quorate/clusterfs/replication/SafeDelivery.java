@@ -1,6 +1,8 @@
 package org.quorate.clusterfs.replication;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
@@ -11,6 +13,7 @@ import org.quorate.clusterfs.commit.Fork;
 import org.quorate.clusterfs.commit.Hello;
 import org.quorate.clusterfs.commit.LogState;
 import org.quorate.clusterfs.commit.Proposal;
+import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.Extension;
 import org.quorate.clusterfs.message.ProcessId;
@@ -52,6 +55,12 @@ final class SafeDelivery implements DeliveryPolicy {
     private final Committer committer;
     private HelloRound round = new HelloRound(List.of(), 0);
     private Phase phase = Phase.EXCHANGE;
+
+    /** For each member, the count of its last message that was put into the log. */
+    private final Map<ProcessId, Long> logged = new HashMap<>();
+
+    /** Whether the messages that were held back during the exchange have all been delivered. */
+    private boolean areAllSynced;
 
     /** Whether a round of hellos has shown that all present members acknowledge changes. */
     private boolean isUnmixed;
@@ -125,7 +134,9 @@ final class SafeDelivery implements DeliveryPolicy {
         phase = Phase.EXCHANGE;
         round = new HelloRound(machine.members().all(), machine.epoch().hashCode());
         announced = authority();
-        machine.sendExtension(Extension.HELLO, new Hello(announced, log.promised(), log.state()).encode());
+        areAllSynced = false;
+        logged.keySet().retainAll(machine.members().all());
+        machine.sendExtension(Extension.HELLO, new Hello(announced, log.promised(), log.state(), logged).encode());
     }
 
     @Override
@@ -179,8 +190,11 @@ final class SafeDelivery implements DeliveryPolicy {
             LogState carried = round.carriedIntoMixedGroup(machine.self());
             if (carried != null) {
                 log.adopt(carried);
-                committer.applyUpTo(log.end());
+                committer.applyUpTo(round.authority() == Authority.NONE ? log.applied() : log.end());
             }
+        } else if (catchesUp()) {
+            machine.restartExchange();
+            return;
         } else if (round.authority() != Authority.NONE) {
             log.promise(round.term().number());
         }
@@ -192,6 +206,18 @@ final class SafeDelivery implements DeliveryPolicy {
         } else {
             machine.sendState(yields ? tree.index().demoted().encode() : files.state());
         }
+    }
+
+    /** Applies the pending changes that another member's tree is known to have, and returns whether there were any. */
+    private boolean catchesUp() throws StoreException {
+        OptionalLong version = round.catchUp(machine.self());
+        while (version.isPresent()
+                && tree.root().version() < version.getAsLong()
+                && log.applied() < log.end()
+                && !machine.mode().isOut()) {
+            committer.applyUpTo(log.applied() + 1);
+        }
+        return version.isPresent();
     }
 
     private ProcessId leader() {
@@ -226,29 +252,32 @@ final class SafeDelivery implements DeliveryPolicy {
     public void adoptLeader() {
         store(() -> {
             if (round.isMixed()) {
-                boolean keepsTree = machine.members().isSynced(machine.self());
-                adoptMixed(keepsTree ? log.fork() : round.forkOf(leader()));
+                // A group without quorum leaves the changes pending, because the next one may have to carry them.
+                if (round.authority() != Authority.NONE || !machine.members().isSynced(machine.self())) {
+                    forgetLog(machine.members().isSynced(machine.self()) ? log.fork() : null);
+                }
                 phase = Phase.MIXED;
             } else {
                 log.adopt(round.logAfter(leader()));
                 phase = round.authority() == Authority.NONE ? Phase.READ_ONLY : Phase.TERM;
             }
-            committer.begin();
+            committer.begin(round.authority());
         });
     }
 
-    private void adoptMixed(@Nullable Fork fork) throws StoreException {
-        LogState state = LogState.unknown(log.state().tree(), fork);
-        Fork next = state.forkUnder(authority(), round.forkId());
-        // The other members pass no fork on, so a node that is merely behind them would take itself for the loser of a
-        // split brain.
-        log.adopt(state.withFork(next != null && next.isForced() ? next : null));
+    private void forgetLog(@Nullable Fork fork) throws StoreException {
+        log.adopt(LogState.unknown(TreeVersion.of(tree.root()), fork));
     }
 
     @Override
     public void allSynced() {
+        areAllSynced = true;
         if (phase == Phase.TERM) {
             store(committer::open);
+        } else if (phase == Phase.MIXED) {
+            // A member without a log now has the tree, and will offer it without the fork. This node must not yield to
+            // its own past.
+            store(() -> log.setFork(null));
         }
         restartIfAuthorityChanged();
     }
@@ -265,7 +294,13 @@ final class SafeDelivery implements DeliveryPolicy {
         if (refusal != null) {
             machine.answer(message, refusal.result());
             machine.end(refusal.next());
+        } else if (!areAllSynced
+                && round.wasLogged(message.sender(), message.message().count())) {
+            // This member missed the end of an earlier exchange, after which the others took the message from their
+            // queues.
+            machine.answer(message, Result.refused(Errno.EBUSY));
         } else if (phase == Phase.TERM) {
+            logged.put(message.sender(), message.message().count());
             store(() -> committer.append(new Proposal(message.sender(), message.message())));
         } else {
             // Quorum has come since the hellos. Every member drops the change, and the exchange that was asked for
@@ -275,14 +310,10 @@ final class SafeDelivery implements DeliveryPolicy {
     }
 
     private void applyMixed(HeldMessages.Held message) throws StoreException {
-        // A mixed group has no exchange when its authority changes.
-        if (log.fork() != null || authority() == Authority.FORCED) {
-            adoptMixed(log.fork());
+        if (log.ack().hash() != LogState.UNKNOWN_HASH && quorum.isQuorate()) {
+            forgetLog(log.fork());
         }
         machine.applyNow(message);
-        if (log.fork() != null) {
-            adoptMixed(log.fork());
-        }
     }
 
     @Override
@@ -331,6 +362,9 @@ final class SafeDelivery implements DeliveryPolicy {
 
     @Override
     public void tick() {
+        if (!machine.mode().isOut()) {
+            store(log::syncIfStalled);
+        }
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             store(committer::tick);
         }

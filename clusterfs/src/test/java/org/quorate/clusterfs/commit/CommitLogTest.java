@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,7 +155,8 @@ class CommitLogTest {
         var _ = tree.applyLocally(create("b"), new Stamp(0, 3000, 0));
 
         assertThat(tree.find(TreePath.of("a"))).isNotNull();
-        assertThat(restarted().fork()).isEqualTo(new Fork(42, true, 1, List.of(LogState.UNKNOWN_HASH, end)));
+        assertThat(restarted().fork())
+                .isEqualTo(new Fork(42, Fork.Kind.FORCED, 1, TERM.number(), List.of(LogState.UNKNOWN_HASH, end)));
 
         var _ = tree.apply(create("c"), new Stamp(3, 4000, 0));
         assertThat(restarted().fork()).isNull();
@@ -191,8 +193,11 @@ class CommitLogTest {
     @Test
     void damagedMessagesAndFilesAreRefusedWithoutAnException() throws Exception {
         receive("a", "b");
-        Hello hello =
-                new Hello(Authority.FORCED, 9, log.state().withFork(log.state().forkUnder(Authority.FORCED, 1)));
+        Hello hello = new Hello(
+                Authority.FORCED,
+                9,
+                log.state().withFork(log.state().forkUnder(Authority.FORCED, 1)),
+                Map.of(new ProcessId(2, 1002), 2L));
         assertThat(Hello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
         byte[] file = Files.readAllBytes(file());
         Random random = new Random(1);

@@ -107,6 +107,17 @@ final class OrderedGroup {
             writing = start();
         }
 
+        /** Returns the commit log's file as it is now. */
+        byte[] logFile() {
+            return logFile.read();
+        }
+
+        /** The power fails. The journal has been synced, and the commit log's file has only what it had earlier. */
+        void restartWithLogFile(byte[] earlier) throws StoreException {
+            logFile.replace(earlier);
+            restart();
+        }
+
         /** Does what a start with {@code -l} does. The test changes the tree and calls {@link #restart} then. */
         void enterLocalMode() throws StoreException {
             CommitLog.open(tree, logFile).enterLocalMode(id.nodeId(), seconds);
@@ -237,6 +248,14 @@ final class OrderedGroup {
         return joined(new Original(node));
     }
 
+    /** A pmxcfs forms a ring without quorum with one member. */
+    Original joinOriginalTo(int node, Member member) throws StoreException {
+        Original original = new Original(node);
+        nodes.add(original);
+        form(false, member, original);
+        return original;
+    }
+
     private <T extends Node> T joined(T node) {
         nodes.add(node);
         formOfAll();
@@ -282,9 +301,15 @@ final class OrderedGroup {
     }
 
     void decide(RingId id, boolean quorate, int expected, Node... ring) {
-        VoteRule rule = VoteRule.ofRing(cluster)
-                .counted(new VoteRule.Count(expected, ring.length, 0, VoteRule.Policy.MAJORITY));
+        VoteRule rule = VoteRule.ofRing(cluster).counted(new VoteRule.Count(expected, ring.length, 0, true));
         List.of(ring).forEach(node -> node.give(() -> node.decide(id, quorate, rule)));
+    }
+
+    /** These nodes form a quorate ring whose engine counts the votes in this way. */
+    void formCounted(VoteRule.Count count, Node... ring) {
+        RingId id = formUndecided(ring);
+        VoteRule rule = VoteRule.ofRing(cluster).counted(count);
+        List.of(ring).forEach(node -> node.give(() -> node.decide(id, true, rule)));
     }
 
     Member member(int node) {

@@ -14,6 +14,14 @@ final class EngineVotes {
             VoteInfo.Flag.AUTO_TIE_BREAKER,
             VoteInfo.Flag.DEVICE_REGISTERED);
 
+    /** With these, a partition can be quorate without a majority of the configured votes. */
+    private static final Set<VoteInfo.Flag> WITHOUT_MAJORITY = Set.of(
+            VoteInfo.Flag.TWO_NODE,
+            VoteInfo.Flag.LAST_MAN_STANDING,
+            VoteInfo.Flag.ALLOW_DOWNSCALE,
+            VoteInfo.Flag.AUTO_TIE_BREAKER,
+            VoteInfo.Flag.DEVICE_MASTER_WINS);
+
     private EngineVotes() {}
 
     /** @param needsMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring */
@@ -22,17 +30,9 @@ final class EngineVotes {
                 ? VoteRule.majority(info.quorum(), cluster)
                 : VoteRule.ofRing(cluster);
         return rule.counted(new VoteRule.Count(
-                info.highestExpected(), info.totalVotes(), info.deviceVotes(), policy(info.flags())));
-    }
-
-    private static VoteRule.Policy policy(Set<VoteInfo.Flag> flags) {
-        if (flags.contains(VoteInfo.Flag.TWO_NODE)
-                || flags.contains(VoteInfo.Flag.LAST_MAN_STANDING)
-                || flags.contains(VoteInfo.Flag.ALLOW_DOWNSCALE)) {
-            return VoteRule.Policy.SHRINKING;
-        }
-        return flags.contains(VoteInfo.Flag.AUTO_TIE_BREAKER) || flags.contains(VoteInfo.Flag.DEVICE_MASTER_WINS)
-                ? VoteRule.Policy.TIE_BREAKER
-                : VoteRule.Policy.MAJORITY;
+                info.highestExpected(),
+                info.totalVotes(),
+                info.deviceVotes(),
+                info.flags().stream().noneMatch(WITHOUT_MAJORITY::contains)));
     }
 }

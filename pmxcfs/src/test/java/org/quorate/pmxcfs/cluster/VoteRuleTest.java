@@ -72,7 +72,10 @@ class VoteRuleTest {
                 .as("without the QDevice's vote")
                 .isEqualTo(Authority.FORCED);
         assertThat(counted(2, 2, 0, VoteInfo.Flag.LAST_MAN_STANDING).authority(members(2, 3)))
-                .isEqualTo(Authority.QUORUM);
+                .isEqualTo(Authority.FORCED);
+        assertThat(counted(3, 3, 4).authority(members(1)))
+                .as("most of the nodes, but the others may have the QDevice's votes")
+                .isEqualTo(Authority.FORCED);
     }
 
     @Test

@@ -52,6 +52,11 @@ public final class FileSystemProcess {
     private static final long RETRY_NANOS = 5 * MILLI;
     private static final long LEAVE_NANOS = 2 * SECOND;
     private static final long VOTES_EVERY_NANOS = 10 * SECOND;
+    private static final int WITHOUT_MAJORITY = VotequorumInfo.TWO_NODE
+            | VotequorumInfo.LAST_MAN_STANDING
+            | VotequorumInfo.ALLOW_DOWNSCALE
+            | VotequorumInfo.AUTO_TIE_BREAKER
+            | VotequorumInfo.QDEVICE_MASTER_WINS;
     private static final int MORE_THAN_ARITHMETIC = VotequorumInfo.TWO_NODE
             | VotequorumInfo.LAST_MAN_STANDING
             | VotequorumInfo.AUTO_TIE_BREAKER
@@ -339,13 +344,8 @@ public final class FileSystemProcess {
     }
 
     private static VoteRule.Count count(VotequorumInfo votes) {
-        VoteRule.Policy policy = VoteRule.Policy.MAJORITY;
-        if (votes.has(VotequorumInfo.TWO_NODE | VotequorumInfo.LAST_MAN_STANDING | VotequorumInfo.ALLOW_DOWNSCALE)) {
-            policy = VoteRule.Policy.SHRINKING;
-        } else if (votes.has(VotequorumInfo.AUTO_TIE_BREAKER | VotequorumInfo.QDEVICE_MASTER_WINS)) {
-            policy = VoteRule.Policy.TIE_BREAKER;
-        }
-        return new VoteRule.Count(votes.highestExpected(), votes.totalVotes(), votes.qdeviceVotes(), policy);
+        return new VoteRule.Count(
+                votes.highestExpected(), votes.totalVotes(), votes.qdeviceVotes(), !votes.has(WITHOUT_MAJORITY));
     }
 
     /** The cluster as the map of its configuration has it. */
