@@ -23,7 +23,7 @@ public record Hello(Authority authority, long promised, LogState log, Map<Proces
 
     public byte[] encode() {
         LogCodec.Writer writer = new LogCodec.Writer()
-                .u8(authority.ordinal())
+                .constant(authority)
                 .u64(promised)
                 .state(log)
                 .u32(logged.size());

@@ -29,6 +29,11 @@ final class LogCodec {
             return this;
         }
 
+        @SuppressWarnings("EnumOrdinal") // these enums say that their ordinals are on the wire
+        Writer constant(Enum<?> value) {
+            return u8(value.ordinal());
+        }
+
         Writer u32(int value) {
             Endian.LITTLE.putInt(number, 0, value);
             bytes.write(number, 0, Integer.BYTES);
@@ -61,7 +66,7 @@ final class LogCodec {
             u8(fork == null ? 0 : 1);
             if (fork != null) {
                 u64(fork.id())
-                        .u8(fork.kind().ordinal())
+                        .constant(fork.kind())
                         .u64(fork.base())
                         .u64(fork.term())
                         .u32(fork.inherited().size());
