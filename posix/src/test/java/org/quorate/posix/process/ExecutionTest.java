@@ -39,8 +39,11 @@ final class ExecutionTest {
 
         public static void main(String[] arguments) {
             try {
-                PosixException _ = Execution.become(List.of(
-                        "sh", "-c", "echo $$; echo \"$1\"; grep SigBlk /proc/$$/status; exit 7", "sh", "two words"));
+                // The shell blocks all signals while it starts a child, so it has to read its mask without one.
+                String mask =
+                        "while read -r line; do case $line in SigBlk*) echo \"$line\";; esac; done </proc/$$/status";
+                PosixException _ = Execution.become(
+                        List.of("sh", "-c", "echo $$; echo \"$1\"; " + mask + "; exit 7", "sh", "two words"));
             } catch (PosixException failed) {
                 System.err.println(failed.getMessage());
             }
