@@ -32,7 +32,7 @@ final class ExitNoticePublisher {
         if (isActive && (ringSeq != totem.ringId().seq() || networkChanges != network.changes())) {
             ringSeq = totem.ringId().seq();
             networkChanges = network.changes();
-            outputs.prepareExitNotice(network.prepareExitNotice(totem.exitNotice(), totem.committedMembers()));
+            outputs.prepareExitNotice(network.prepareExitNotice(totem.exitNotice(), totem.exitNoticeRecipients()));
         }
     }
 

@@ -34,7 +34,7 @@ final class KnetLeases implements MemberLeases {
     public void restrictTo(int[] members) {
         leases.restrictTo(members);
         for (int id : leases.nodesOutside(members)) {
-            if (totem.hasSentLeave(id)) {
+            if (totem.hasExited(id)) {
                 leases.release(id);
             }
         }

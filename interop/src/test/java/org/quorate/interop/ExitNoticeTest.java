@@ -12,8 +12,6 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The exit notice of docs/failures.md on real processes. Node 3 is the one that exits. The token timeout is longer than any wait here, so a
@@ -28,14 +26,12 @@ class ExitNoticeTest extends InteropTest {
             .with("token", "60000")
             .with("token_retransmit", "1000")
             .with("hold", "200")
-            // On an overloaded machine the notice can take seconds, and corosync ignores a node whose links have timed
-            // out.
+            // An overloaded machine must not take a link down.
             .withHeartbeats(400, 30_000);
 
-    @ParameterizedTest(name = "peers: {0}")
-    @EnumSource(Kind.class)
-    void aKilledDaemonIsEvictedAndItsNoticeDoesNotEvictTheNextOne(Kind peers) throws IOException {
-        try (Cluster cluster = Cluster.of("exit-notice", RING, peers, peers, QUORATE)) {
+    @Test
+    void aKilledDaemonIsEvictedAndItsNoticeDoesNotEvictTheNextOne() throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice", RING, QUORATE, QUORATE, QUORATE)) {
             form(cluster);
             List<CpgClient> survivors = cluster.joinGroup("exit", 1, 2);
             survivors.forEach(client -> client.send(200, List.of(20, 3000), 200));
@@ -46,14 +42,9 @@ class ExitNoticeTest extends InteropTest {
             cluster.awaitRing(LIMIT, 1, 2);
             Streams.awaitDelivered(survivors, 400, LIMIT);
             Streams.assertEqual(survivors);
-            if (peers == QUORATE) {
-                assertThat(cluster.nodes().stream().flatMap(node -> node.log().linesWith("A processor failed")))
-                        .isNotEmpty()
-                        .allMatch(line -> line.endsWith(REASON));
-            } else {
-                assertThat(cluster.node(1).log().linesWith("Failed to receive the leave"))
-                        .isEmpty();
-            }
+            assertThat(cluster.nodes().stream().flatMap(node -> node.log().linesWith("A processor failed")))
+                    .isNotEmpty()
+                    .allMatch(line -> line.endsWith(REASON));
 
             cluster.node(3).loseState();
             cluster.node(3).start();
@@ -63,12 +54,25 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
-    /** The ring sequences begin again, so only the incarnation tells the old notice from a new one. corosync does not read it. */
+    /** corosync would start its consensus timeout at the notice, and so could evict a node that is cut off too early. */
+    @Test
+    void thereIsNoNoticeWhileAMemberRunsCorosync() {
+        try (Cluster cluster = Cluster.of("exit-notice-mixed", RING, Kind.REAL, QUORATE, QUORATE)) {
+            form(cluster);
+            assertThat(noticeFile(cluster)).isEmptyFile();
+
+            cluster.node(1).shutDown();
+            cluster.awaitRing(LIMIT, 2, 3);
+            cluster.node(3).kill();
+            cluster.awaitRing(LIMIT, 2);
+        }
+    }
+
+    /** The ring sequences begin again, so only the incarnation tells the old notice from a new one. */
     @Tag("soak")
-    @ParameterizedTest(name = "peers: {0}")
-    @EnumSource(Kind.class)
-    void afterAllStateWasWipedOnlyCorosyncBelievesAReplay(Kind peers) throws IOException {
-        try (Cluster cluster = Cluster.of("exit-notice-wiped", RING, peers, peers, QUORATE)) {
+    @Test
+    void aReplayIsIgnoredAfterAllStateWasWiped() throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice-wiped", RING, QUORATE, QUORATE, QUORATE)) {
             form(cluster);
             for (int i = 0; i < 3; i++) {
                 long seq = cluster.awaitRingOfAll(LIMIT).seq();
@@ -88,20 +92,15 @@ class ExitNoticeTest extends InteropTest {
 
             replay(cluster, captured);
 
-            if (peers == QUORATE) {
-                assertUnchanged(cluster, fresh);
-            } else {
-                awaitEviction(cluster, 0);
-            }
+            assertUnchanged(cluster, fresh);
         }
     }
 
-    /** Node 2 is stopped, which keeps node 1 in its gather. corosync checks the ring sequence of a join only outside of a gather. */
+    /** Node 2 is stopped, which keeps node 1 in its gather. */
     @Tag("soak")
-    @ParameterizedTest(name = "peers: {0}")
-    @EnumSource(Kind.class)
-    void duringAGatherOnlyCorosyncBelievesAReplay(Kind peers) throws IOException {
-        try (Cluster cluster = Cluster.of("exit-notice-gather", RING, peers, peers, QUORATE)) {
+    @Test
+    void aReplayIsIgnoredDuringAGather() throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice-gather", RING, QUORATE, QUORATE, QUORATE)) {
             form(cluster);
             List<byte[]> captured = notice(cluster);
             cluster.node(3).kill();
@@ -115,14 +114,10 @@ class ExitNoticeTest extends InteropTest {
             assertThat(cluster.faults().inject(3, 1, captured)).isEqualTo(captured.size());
             cluster.node(2).resume();
 
-            if (peers == QUORATE) {
-                Deadline.in(LIMIT)
-                        .await("a new ring", () -> cluster.awaitRingOfAll(LIMIT).seq() > again.seq());
-                assertThat(Histories.after(cluster.node(1), again))
-                        .allMatch(ring -> ring.members().contains(3));
-            } else {
-                awaitEviction(cluster, 1);
-            }
+            Deadline.in(LIMIT)
+                    .await("a new ring", () -> cluster.awaitRingOfAll(LIMIT).seq() > again.seq());
+            assertThat(Histories.after(cluster.node(1), again))
+                    .allMatch(ring -> ring.members().contains(3));
         }
     }
 
@@ -188,10 +183,9 @@ class ExitNoticeTest extends InteropTest {
 
     /** Prints how long the survivors take. {@code -Dinterop.kills} sets the number of kills, 20 by default. */
     @Tag("soak")
-    @ParameterizedTest(name = "peers: {0}")
-    @EnumSource(Kind.class)
-    void everyKillUnderLoadIsAnnounced(Kind peers) {
-        try (Cluster cluster = Cluster.of("exit-notice-often", RING.withLinks(2), peers, peers, QUORATE)) {
+    @Test
+    void everyKillUnderLoadIsAnnounced() {
+        try (Cluster cluster = Cluster.of("exit-notice-often", RING.withLinks(2), QUORATE, QUORATE, QUORATE)) {
             form(cluster);
             cluster.joinGroup("exit", 1, 2).forEach(client -> client.send(1_000_000, List.of(20, 3000), 200));
             StringBuilder times = new StringBuilder();
@@ -202,7 +196,7 @@ class ExitNoticeTest extends InteropTest {
                 cluster.node(3).start();
                 cluster.awaitRingOfAll(LIMIT);
             }
-            System.out.println("[interop] ms from kill -9 to the new ring of " + peers + ":" + times);
+            System.out.println("[interop] ms from kill -9 to the new ring:" + times);
         }
     }
 
@@ -255,18 +249,5 @@ class ExitNoticeTest extends InteropTest {
         clients.getLast().send(1, List.of(20), 0);
         Streams.awaitDelivered(clients, 1, LIMIT);
         cluster.nodes().forEach(node -> assertThat(Histories.after(node, ring)).isEmpty());
-    }
-
-    private static void awaitEviction(Cluster cluster, int earlier) {
-        Deadline.in(LIMIT)
-                .await(
-                        "a ring without node 3",
-                        () -> cluster.node(1)
-                                        .log()
-                                        .linesWith("Members left:")
-                                        .filter(line -> line.endsWith(" 3"))
-                                        .count()
-                                > earlier,
-                        cluster::describe);
     }
 }

@@ -39,7 +39,9 @@ final class ExitNotices {
     void onJoin(MembJoin join) {
         // A stale join of a member may come from an earlier process, and must not displace the number of the one in the
         // ring.
-        if (ring.state == TotemState.OPERATIONAL && isOlderThanRing(join) && ring.members.contains(join.systemFrom)) {
+        if ((ring.state == TotemState.OPERATIONAL || ring.isTentative)
+                && isOlderThanRing(join)
+                && ring.members.contains(join.systemFrom)) {
             return;
         }
         if (incarnations.size() > MembJoin.MAX_PROCESSORS) {
@@ -57,6 +59,25 @@ final class ExitNotices {
                 && ring.members.contains(notice.systemFrom)
                 && !isOlderThanRing(notice)
                 && notice.incarnation == incarnations.getOrDefault(notice.systemFrom, 0L);
+    }
+
+    /** Whether a tentative join comes from a process of the installed ring, and is about that ring. */
+    boolean isFromMember(MembJoin join) {
+        return join.ringSeq == ring.oldRingId.seq()
+                && ring.members.contains(join.systemFrom)
+                && ring.members.equalsSet(join.procList)
+                && ring.members.isSuperset(join.failedList)
+                && !NodeIds.contains(join.failedList, ring.self)
+                && (join.systemFrom == ring.self || join.incarnation == incarnations.getOrDefault(join.systemFrom, 0L));
+    }
+
+    /**
+     * Whether all members of the newest ring have named an incarnation. Any other would take a notice for a leave message and start its
+     * consensus timeout at once, and so could evict a node that is cut off while that node still has quorum.
+     */
+    boolean areUnderstoodByAll() {
+        return Arrays.stream(ring.newMembers.toArray())
+                .allMatch(id -> id == ring.self || incarnations.getOrDefault(id, 0L) != 0);
     }
 
     private boolean isOlderThanRing(MembJoin join) {

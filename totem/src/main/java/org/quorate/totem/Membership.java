@@ -72,8 +72,12 @@ final class Membership {
         ring.proc.add(ring.self);
         sendJoinSoon();
         timers.startJoin();
-        timers.startConsensus();
-        timers.stopTokenTimers();
+        if (ring.isTentative) {
+            timers.stopAllButTokenLoss();
+        } else {
+            timers.startConsensus();
+            timers.stopTokenTimers();
+        }
         ring.consensus.setOnly(ring.self);
         consents.clear();
         log.debug("entering GATHER state from %d(%s).", reason.number, reason.text);
@@ -81,6 +85,24 @@ final class Membership {
         stats.gatherEntered++;
         if (reason == GatherReason.CONSENSUS_EXPIRED) {
             stats.continuousGather++;
+        }
+    }
+
+    /** Begins or widens a tentative gather without these members, whose processes have exited. */
+    void gatherTentatively(int... exited) {
+        ring.isTentative = true;
+        ring.failed.addAll(exited);
+        enterGather(GatherReason.MEMBER_DEPARTED);
+    }
+
+    /** If the gather is tentative, forgets its exit notices and begins the ordinary gather that the installed ring would begin now. */
+    void undoTentativeGather() {
+        if (ring.isTentative) {
+            ring.isTentative = false;
+            ring.failed.clear();
+            ring.exited.clear();
+            failedMerges.beginGather();
+            enterGather(GatherReason.TENTATIVE_GATHER_UNDONE);
         }
     }
 
@@ -130,8 +152,9 @@ final class Membership {
 
     /** Whether a join tells an operational ring nothing (spec 20 §4.7). */
     boolean isIgnorable(MembJoin join) {
+        RingId installed = ring.isTentative ? ring.oldRingId : ring.ringId;
         return NodeIds.contains(join.failedList, ring.self)
-                || (ring.members.contains(join.systemFrom) && join.ringSeq < ring.ringId.seq());
+                || (ring.members.contains(join.systemFrom) && join.ringSeq < installed.seq());
     }
 
     /** Spec 20 §4.7, process_join, in OPERATIONAL and GATHER. */
@@ -191,6 +214,11 @@ final class Membership {
         log.debug("Received LEAVE message from %s", Integer.toUnsignedString(leaver));
         if (!ring.leavers.add(leaver)) {
             log.warning("Cannot set LEAVE nodeid=%s", Integer.toUnsignedString(leaver));
+        }
+        // A gather takes a leave message of any age, as corosync's does. Only one of this ring proves that the member
+        // has exited.
+        if (ring.members.contains(leaver) && join.ringSeq == ring.oldRingId.seq()) {
+            ring.exited.add(leaver);
         }
     }
 
@@ -300,6 +328,7 @@ final class Membership {
 
     /** Goes on alone at once. No join can draw this node back into its old ring first, because the commit token is made in the same input. */
     void isolate() {
+        ring.isTentative = false;
         ring.proc.setOnly(ring.self);
         ring.failed.clear();
         enterGather(GatherReason.LEASE_EXPIRED);
@@ -349,7 +378,10 @@ final class Membership {
         ring.backlog = 0;
         outbox.sendCommitToken(token);
         timers.startTokenRetransmit();
-        timers.startTokenLoss();
+        // A representative that cannot send gets this far, too, and must not keep its quorum longer for that.
+        if (!ring.isTentative) {
+            timers.startTokenLoss();
+        }
     }
 
     /** Spec 20 §4.5. */

@@ -51,7 +51,11 @@ final class Outbox {
     void sendJoin() {
         MembJoin join = new MembJoin();
         join.header.nodeId = ring.self;
-        join.header.encapsulated = below.repair() == null ? 0 : MembJoin.OF_QUORATE;
+        if (ring.isTentative) {
+            join.header.encapsulated = MembJoin.TENTATIVE;
+        } else {
+            join.header.encapsulated = below.repair() == null ? 0 : MembJoin.OF_QUORATE;
+        }
         join.incarnation = ring.incarnation;
         join.procList = ring.proc.toArray();
         join.failedList = ring.failed.toArray();

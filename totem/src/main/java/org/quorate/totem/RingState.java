@@ -35,6 +35,12 @@ final class RingState {
     /** The token has come round since the ring was installed, so that every member has installed it. */
     boolean isInstalledByAll = true;
 
+    /**
+     * This GATHER or COMMIT has no cause but exit notices. It has no timeout of its own: the token timeout of the installed ring runs on,
+     * and whatever would have made that ring gather undoes it (docs/failures.md#crashed).
+     */
+    boolean isTentative;
+
     /** When the ring was installed; long ago before the first one, half the range so that differences do not wrap. */
     long installedNanos = Long.MIN_VALUE / 2;
 
@@ -72,7 +78,7 @@ final class RingState {
     /** Nodes whose leave message was seen. */
     final NodeSet leavers = new NodeSet();
 
-    /** Members whose exit notice was seen. The log reports them as failed, unlike {@link #leavers}. */
+    /** Members whose process is known to have exited, by an exit notice or a leave message that is no replay. */
     final NodeSet exited = new NodeSet();
 
     /** All received up to: no message is missing here up to this number. */

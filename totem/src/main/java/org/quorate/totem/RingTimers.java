@@ -55,11 +55,8 @@ final class RingTimers {
     private final Timer divergence;
     private final Timer statistics;
 
-    /** When the token timeout expires, or would have if this node had not begun to gather. */
+    /** When the token timeout expires. */
     private long tokenDeadlineNanos;
-
-    /** Whether the consensus timeout of this gather counts from {@link #tokenDeadlineNanos} at the earliest. */
-    private boolean isConsensusDeferred;
 
     RingTimers(Timers timers, RingState ring, Expiries expiries) {
         this.ring = ring;
@@ -137,19 +134,12 @@ final class RingTimers {
     }
 
     void startConsensus() {
-        long deferredNanos = isConsensusDeferred ? Math.max(0, tokenDeadlineNanos - nowNanos()) : 0;
-        consensus.start(deferredNanos + parameters().get(CONSENSUS_MS) * NANOS_PER_MS);
+        start(consensus, parameters().get(CONSENSUS_MS));
     }
 
-    /** Whether the token timeout has expired, or would have if this node had not begun to gather. */
+    /** Whether the token timeout has expired, even if its timer has not run yet. */
     boolean isTokenOverdue() {
         return nowNanos() >= tokenDeadlineNanos;
-    }
-
-    /** Lets the consensus timeout of this gather expire when it would have if the token timeout had started the gather. */
-    void deferConsensus() {
-        isConsensusDeferred = true;
-        startConsensus();
     }
 
     /** Starts or stops the heartbeat after a token. */
@@ -180,12 +170,17 @@ final class RingTimers {
 
     /** Entering GATHER (spec 20 §4.2): no token is expected any more, so none can be late, held or heard. */
     void stopTokenTimers() {
-        tokenRetransmit.cancel();
+        stopAllButTokenLoss();
         tokenLoss.cancel();
+        heartbeat.cancel();
+    }
+
+    /** Entering a tentative gather: the two timers that find a lost token run on. */
+    void stopAllButTokenLoss() {
+        tokenRetransmit.cancel();
         tokenWarning.cancel();
         merge.cancel();
         hold.cancel();
-        heartbeat.cancel();
         divergence.cancel();
     }
 
@@ -194,7 +189,6 @@ final class RingTimers {
         join.cancel();
         joinDelay.cancel();
         consensus.cancel();
-        isConsensusDeferred = false;
     }
 
     void stopAll() {

@@ -162,14 +162,14 @@ public final class Totem implements OrderedSender {
         ring.incarnation = incarnation;
     }
 
-    /** The message that tells the {@link #committedMembers} that this process has exited. It changes with {@link #ringId}. */
+    /** The message that tells the {@link #exitNoticeRecipients} that this process has exited. It changes with {@link #ringId}. */
     public byte[] exitNotice() {
         return exitNotices.encodeOwn();
     }
 
-    /** The members of the ring that {@link #ringId} names, which may not be installed yet. */
-    public int[] committedMembers() {
-        return ring.newMembers.toArray();
+    /** The members of the ring that {@link #ringId} names, which may not be installed yet; none unless all of them know exit notices. */
+    public int[] exitNoticeRecipients() {
+        return exitNotices.areUnderstoodByAll() ? ring.newMembers.toArray() : new int[0];
     }
 
     /** The interface is up: the node begins to look for others. */
@@ -220,19 +220,26 @@ public final class Totem implements OrderedSender {
      * @param reason for the log, behind the words "node 3"
      */
     public void giveUp(int nodeId, String reason) {
-        if (!isRunning() || nodeId == ring.self || !ring.members.contains(nodeId) || ring.failed.contains(nodeId)) {
+        if (!isRunning()
+                || nodeId == ring.self
+                || !ring.members.contains(nodeId)
+                || (ring.failed.contains(nodeId) && !ring.isTentative)) {
             return;
         }
         if (ring.isInstalledByAll && ring.members.isSuperset(ring.proc.minus(ring.failed))) {
-            log.notice(
-                    "A processor failed, forming new configuration: node %s %s.",
-                    Integer.toUnsignedString(nodeId), reason);
+            logDeparture(nodeId, reason);
+            membership.undoTentativeGather();
             if (ring.state == TotemState.RECOVERY) {
                 recovery.breakOff();
             }
             ring.failed.add(nodeId);
             membership.enterGather(GatherReason.MEMBER_DEPARTED);
         }
+    }
+
+    private void logDeparture(int nodeId, String reason) {
+        log.notice(
+                "A processor failed, forming new configuration: node %s %s.", Integer.toUnsignedString(nodeId), reason);
     }
 
     /**
@@ -249,9 +256,9 @@ public final class Totem implements OrderedSender {
         membership.isolate();
     }
 
-    /** Whether the leave message or exit notice of a node has arrived since the last ring; still valid while the next configuration is delivered. */
-    public boolean hasSentLeave(int nodeId) {
-        return ring.leavers.contains(nodeId) || ring.exited.contains(nodeId);
+    /** Whether a member's process has exited, by its leave message or exit notice; still valid while the next configuration is delivered. */
+    public boolean hasExited(int nodeId) {
+        return ring.exited.contains(nodeId);
     }
 
     private boolean isRunning() {
@@ -555,7 +562,7 @@ public final class Totem implements OrderedSender {
             stats.rxMsgDropped++;
             return;
         }
-        if (failedMerges.holdsOff(mcast.systemFrom)) {
+        if (failedMerges.holdsOff(mcast.systemFrom) || !passesTentativeGather(mcast.systemFrom)) {
             return;
         }
         switch (ring.state) {
@@ -577,7 +584,7 @@ public final class Totem implements OrderedSender {
         if (detect.ringId.equals(ring.ringId) || detect.systemFrom == 0) {
             return;
         }
-        if (failedMerges.holdsOff(detect.systemFrom)) {
+        if (failedMerges.holdsOff(detect.systemFrom) || !passesTentativeGather(detect.systemFrom)) {
             return;
         }
         switch (ring.state) {
@@ -595,6 +602,18 @@ public final class Totem implements OrderedSender {
         }
     }
 
+    /**
+     * Whether traffic of another ring counts. A node outside of the ring undoes a tentative gather, as it would have made the installed
+     * ring gather. The successor of the exited process does not: the notice has emptied knet's duplicate window, so it is heard sooner
+     * than without one, and would start the consensus timeout sooner.
+     */
+    private boolean passesTentativeGather(int sender) {
+        if (ring.isTentative && admitsOutsiders() && !ring.members.contains(sender)) {
+            membership.undoTentativeGather();
+        }
+        return !ring.isTentative;
+    }
+
     private void onJoin(MembJoin join) {
         if (!isPlausible(join)) {
             stats.rxMsgDropped++;
@@ -604,8 +623,11 @@ public final class Totem implements OrderedSender {
             onExitNotice(join);
             return;
         }
-        exitNotices.onJoin(join);
-        kin.onJoin(join);
+        boolean isTentative = join.isTentative() && ring.incarnation != 0;
+        if (!isTentative) {
+            exitNotices.onJoin(join);
+            kin.onJoin(join);
+        }
         if (pauses.isStaleInput() && !join.isLeave()) {
             long pauseMs = pauses.takePauseMs();
             if (pauseMs > 0) {
@@ -613,9 +635,19 @@ public final class Totem implements OrderedSender {
             }
             return;
         }
+        if (isTentative) {
+            onTentativeJoin(join);
+            return;
+        }
         ring.highestRingSeq = Math.max(ring.highestRingSeq, join.ringSeq);
         if (failedMerges.holdsOff(join)) {
             return;
+        }
+        if (ring.isTentative) {
+            if (membership.isIgnorable(join) || isTooEarly(join)) {
+                return;
+            }
+            membership.undoTentativeGather();
         }
         switch (ring.state) {
             case OPERATIONAL -> {
@@ -641,20 +673,40 @@ public final class Totem implements OrderedSender {
     }
 
     /**
-     * Evicts the process that has exited, and leaves the timeouts of all other members as they were. If a living member is cut off at the
-     * same time, an earlier consensus timeout would evict it while it still has quorum, and a later one would let it keep quorum longer.
+     * Tries to form a ring of all other members. If one of them is cut off at the same time, that fails, and must leave no trace: an earlier
+     * consensus timeout would evict that member while it still has quorum, and a later one would let it keep quorum longer.
      */
     private void onExitNotice(MembJoin notice) {
-        if (!exitNotices.isAboutMember(notice) || ringTimers.isTokenOverdue()) {
-            log.debug("Ignoring a late exit notice of node %s", Integer.toUnsignedString(notice.systemFrom));
+        int nodeId = notice.systemFrom;
+        if (!exitNotices.isAboutMember(notice)) {
+            log.debug("Ignoring a late exit notice of node %s", Integer.toUnsignedString(nodeId));
             return;
         }
-        ring.exited.add(notice.systemFrom);
-        giveUp(notice.systemFrom, "has exited, as its machine reports");
-        // Another member's join may have brought the news first.
-        if (ring.state == TotemState.GATHER && ring.failed.contains(notice.systemFrom)) {
-            ringTimers.deferConsensus();
+        if (mayGatherTentatively() && ring.isInstalledByAll && !ring.failed.contains(nodeId)) {
+            logDeparture(nodeId, "has exited, as its machine reports");
+            membership.gatherTentatively(nodeId);
         }
+        // Another member's join may have brought the news first.
+        if (ring.failed.contains(nodeId)) {
+            ring.exited.add(nodeId);
+        }
+    }
+
+    /** An ordinary gather ignores such a join, which would not have been sent without the notice. Its own joins undo the sender's gather. */
+    private void onTentativeJoin(MembJoin join) {
+        if (mayGatherTentatively() && exitNotices.isFromMember(join)) {
+            if (!ring.failed.isSuperset(join.failedList)) {
+                membership.gatherTentatively(join.failedList);
+            }
+            if (ring.isTentative) {
+                membership.processJoin(join);
+            }
+        }
+    }
+
+    private boolean mayGatherTentatively() {
+        return (ring.state == TotemState.OPERATIONAL || (ring.state == TotemState.GATHER && ring.isTentative))
+                && !ringTimers.isTokenOverdue();
     }
 
     private boolean isTooEarly(MembJoin join) {
@@ -711,6 +763,7 @@ public final class Totem implements OrderedSender {
             }
             case COMMIT -> {
                 if (isOfFormingRing(token) && token.membIndex == token.addr.length) {
+                    ring.isTentative = false;
                     recovery.enter(token);
                 }
             }
@@ -741,14 +794,18 @@ public final class Totem implements OrderedSender {
     }
 
     private void onTokenLoss() {
-        switch (ring.state) {
+        switch (ring.isTentative ? TotemState.OPERATIONAL : ring.state) {
             case OPERATIONAL -> {
                 log.debug("The token was lost in the OPERATIONAL state.");
                 log.notice(
                         "A processor failed, forming new configuration: token timed out (%dms), waiting %dms for"
                                 + " consensus.",
                         ring.parameters.get(TOKEN_MS), ring.parameters.get(CONSENSUS_MS));
-                membership.enterGather(GatherReason.TOKEN_LOST_IN_OPERATIONAL);
+                if (ring.isTentative) {
+                    membership.undoTentativeGather();
+                } else {
+                    membership.enterGather(GatherReason.TOKEN_LOST_IN_OPERATIONAL);
+                }
                 stats.operationalTokenLost++;
             }
             case GATHER -> {

@@ -18,7 +18,7 @@ import org.quorate.totem.wire.MembJoin;
 /**
  * No living process is evicted before its timeouts (docs/failures.md). A node may put a living member on its failed list only for the reasons
  * that corosync has: it has gathered for a consensus timeout, another node's join lists that member, or that member's join lists this node.
- * An ICMP error is no reason, nor is the exit notice of an earlier process.
+ * An ICMP error is no reason, nor is the exit notice of an earlier process, and the time of a tentative gather does not count.
  *
  * <p>A node with {@code silence_timeout} has a shorter timeout, which this does not check.
  */
@@ -27,7 +27,7 @@ final class NoEarlyEviction extends Invariant {
 
     /** What a process has seen since it installed its ring. */
     private static final class Gather {
-        /** When it sent its first join, on its own clock; negative before. */
+        /** When it sent its first join that is not tentative, on its own clock; negative before. */
         long beganNanos = -1;
 
         final Set<Integer> accused = new HashSet<>();
@@ -69,7 +69,7 @@ final class NoEarlyEviction extends Invariant {
     @Override
     void onJoinReceived(Processor process, MembJoin join) {
         Gather gather = gathers.get(process);
-        if (gather != null && !join.isExitNotice() && join.systemFrom != process.nodeId()) {
+        if (gather != null && !join.isExitNotice() && !join.isTentative() && join.systemFrom != process.nodeId()) {
             for (int id : join.failedList) {
                 gather.accused.add(id == process.nodeId() ? join.systemFrom : id);
             }
@@ -83,8 +83,10 @@ final class NoEarlyEviction extends Invariant {
             return;
         }
         long nowNanos = process.node().clockNanos();
-        gather.beganNanos = gather.beganNanos < 0 ? nowNanos : gather.beganNanos;
-        long gatherMs = (nowNanos - gather.beganNanos) / NANOS_PER_MS;
+        if (gather.beganNanos < 0 && !join.isTentative()) {
+            gather.beganNanos = nowNanos;
+        }
+        long gatherMs = gather.beganNanos < 0 ? 0 : (nowNanos - gather.beganNanos) / NANOS_PER_MS;
         for (int id : join.failedList) {
             if (id != process.nodeId()
                     && !gather.accused.contains(id)

@@ -26,6 +26,9 @@ public final class MembJoin {
     /** In the header's {@code encapsulated}, which is 0 in corosync's joins. */
     public static final int OF_QUORATE = 'Q';
 
+    /** In the place of {@link #OF_QUORATE} in the joins of a tentative gather, which follows an exit notice (docs/failures.md#crashed). */
+    public static final int TENTATIVE = 'X';
+
     private static final int SYSTEM_FROM_AT = 13;
     private static final int PROC_COUNT_AT = 17;
     private static final int FAILED_COUNT_AT = 21;
@@ -90,6 +93,11 @@ public final class MembJoin {
     /** Whether this is a leave message that the sender's machine sent after the process had exited. Only those name an incarnation. */
     public boolean isExitNotice() {
         return isLeave() && incarnation != 0;
+    }
+
+    /** Whether the sender is in a tentative gather, so that its failed list has only processes that have exited. */
+    public boolean isTentative() {
+        return !isLeave() && header.encapsulated == TENTATIVE;
     }
 
     private static int[] decodeList(byte[] buffer, int offset, int count, Endian order) {

@@ -1,0 +1,49 @@
+package org.quorate.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Node 4 of five cannot send, and node 5 is killed right afterwards. Node 4 must leave its ring about when the majority has a new one. */
+@Tag("soak")
+class CrashBesideMuteNodeTest extends InteropTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    /** The time for which an idle ring of five holds its token, and what a busy machine may add. */
+    private static final long MOST_OVERLAP_MS = 930 + 500;
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void theMuteNodeLeavesItsRingInTime(Kind kind) {
+        try (Cluster cluster = Cluster.of(
+                "crash-beside-mute",
+                RingSettings.defaults().withCrypto("nss", "aes256", "sha256"),
+                kind,
+                kind,
+                kind,
+                kind,
+                kind)) {
+            cluster.form();
+            // Young links have longer timeouts.
+            Deadline.in(Duration.ofSeconds(20)).elapse();
+            cluster.awaitRingOfAll(LIMIT);
+
+            IntStream.of(1, 2, 3)
+                    .parallel()
+                    .forEach(id -> cluster.node(id)
+                            .namespace()
+                            .filterInput(List.of("ip saddr " + Namespace.address(4, 0) + " drop")));
+            cluster.node(5).kill();
+
+            long majorityMillis = cluster.awaitRing(LIMIT, 1, 2, 3).formedMillis();
+            long overlapMs = cluster.awaitRing(LIMIT, 4).formedMillis() - majorityMillis;
+            System.out.println("[interop] " + kind + ": node 4 left its ring " + overlapMs + " ms after the majority");
+            assertThat(overlapMs).isLessThan(MOST_OVERLAP_MS);
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.engine.NodeEvent;
+import org.quorate.simulation.SimulatedCluster.PathSelection;
+import org.quorate.simulation.invariant.Liveness;
+
+/** The guarantees of docs/failures.md where an exit notice or a lease meets a second fault or a quorum option. */
+class CombinedFaultsTest {
+    private static final long MS = 1_000_000;
+    private static final String LEASE = "silence_timeout: 1200";
+
+    private record Verdict(long millis, int nodeId, boolean isQuorate, List<Integer> members) {}
+
+    /** A ring of all nodes whose links are no longer young. */
+    private static final class Ring implements Observer {
+        final List<Verdict> verdicts = new ArrayList<>();
+        final SimulatedCluster cluster;
+
+        Ring(ClusterPlan plan) {
+            cluster = plan.build(1, this);
+            cluster.startAll();
+            assertThat(cluster.runUntilEach(
+                            10, () -> Liveness.stragglers(cluster).isEmpty(), 60_000))
+                    .isTrue();
+            settle(15_137);
+        }
+
+        @Override
+        public void onEvent(SimulatedNode node, NodeEvent event) {
+            if (event instanceof NodeEvent.QuorumChanged changed) {
+                verdicts.add(new Verdict(
+                        node.cluster().nowNanos() / MS, node.nodeId(), changed.quorate(), changed.members()));
+            }
+        }
+
+        void settle(long millis) {
+            cluster.runFor(millis);
+            verdicts.clear();
+        }
+
+        void cut(PathSelection paths) {
+            cluster.setFaults(paths, faults -> faults.withCut(true));
+        }
+
+        void pause(int id, long millis) {
+            cluster.node(id).pause();
+            cluster.runFor(millis);
+            cluster.node(id).resume();
+        }
+
+        void set(int id, String key, CmapValue value) {
+            SimulatedNode node = cluster.node(id);
+            node.input(running -> running.setCmap(node.clockNanos(), key, value));
+        }
+
+        /** Runs until all timeouts are over, and returns how long the victim kept quorum after others had one without it. */
+        long overlapMs(int victim) {
+            cluster.runFor(30_000);
+            return firstMillis(verdict -> verdict.nodeId() == victim && !verdict.isQuorate())
+                    - firstMillis(
+                            verdict -> verdict.isQuorate() && !verdict.members().contains(victim));
+        }
+
+        private long firstMillis(Predicate<Verdict> test) {
+            return verdicts.stream().filter(test).findFirst().orElseThrow().millis();
+        }
+    }
+
+    /** A crash without a notice is what corosync sees of {@code kill -9}. */
+    private static void assertNoticeAddsNoOverlap(Function<Consumer<SimulatedNode>, Long> overlapMs) {
+        long unannounced = overlapMs.apply(SimulatedNode::crashProcessAndWatcher);
+        assertThat(overlapMs.apply(SimulatedNode::crashProcess))
+                .as("ms with two quorate sides; %d without the notice", unannounced)
+                .isLessThanOrEqualTo(Math.max(0, unannounced) + 100);
+    }
+
+    @Test
+    void aNoticeDoesNotProlongTheQuorumOfANodeThatCannotSend() {
+        assertNoticeAddsNoOverlap(crash -> {
+            Ring ring = new Ring(ClusterPlan.ofNodes(5));
+            ring.cut((from, _, _) -> from == 4);
+            ring.cluster.runFor(300);
+            crash.accept(ring.cluster.node(5));
+            return ring.overlapMs(4);
+        });
+    }
+
+    @Test
+    void norDoesItAmongThreeNodesWhenTheCrashedOneIsRestarted() {
+        assertNoticeAddsNoOverlap(crash -> {
+            Ring ring = new Ring(ClusterPlan.ofNodes(3));
+            ring.cut((from, _, _) -> from == 3);
+            ring.cluster.runFor(300);
+            crash.accept(ring.cluster.node(2));
+            ring.cluster.runFor(3000);
+            ring.cluster.node(2).start();
+            return ring.overlapMs(3);
+        });
+    }
+
+    @Test
+    void aMemberThatMissesTheNoticeEvictsNoLivingNodeEarly() {
+        assertNoticeAddsNoOverlap(crash -> {
+            Ring ring = new Ring(ClusterPlan.ofNodes(5));
+            ring.cut((from, to, _) -> from == 4 || to == 4);
+            ring.cluster.runFor(300);
+            ring.cluster.node(2).reject(100 * MS, false);
+            crash.accept(ring.cluster.node(5));
+            return ring.overlapMs(4);
+        });
+    }
+
+    /**
+     * Each seed picks a node that is cut off in one or both directions, another that crashes after that, perhaps a third that
+     * misses the notice, and perhaps a restart.
+     */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aNoticeAddsNoOverlapToAnyCut(int seed) {
+        assertNoticeAddsNoOverlap(crash -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            int size = random.nextInt(3) == 0 ? 3 : 5;
+            int victim = random.nextInt(size) + 1;
+            int crashed = (victim + random.nextInt(size - 1)) % size + 1;
+            int unaware = random.nextInt(2 * size) + 1;
+            int direction = random.nextInt(3);
+            Ring ring = new Ring(ClusterPlan.ofNodes(size));
+            ring.cluster.runFor(random.nextInt(1000));
+            ring.cut((from, to, _) -> (direction != 0 && from == victim) || (direction != 1 && to == victim));
+            ring.cluster.runFor(random.nextInt(random.nextBoolean() ? 1000 : 6000));
+            ring.cut((from, to, _) -> from == crashed && to == unaware);
+            crash.accept(ring.cluster.node(crashed));
+            ring.cluster.runFor(200 + random.nextInt(4000));
+            if (unaware != victim) {
+                ring.cluster.setFaults(
+                        (from, to, _) -> from == crashed && to == unaware, faults -> faults.withCut(false));
+            }
+            if (size == 3 || random.nextBoolean()) {
+                ring.cluster.node(crashed).start();
+            }
+            return ring.overlapMs(victim);
+        });
+    }
+
+    /** {@code -Dsimulation.combinations} sets their number. */
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("simulation.combinations", 40));
+    }
+
+    @ParameterizedTest(name = "notice: {0}")
+    @ValueSource(booleans = {false, true})
+    void theHealthyNodeKeepsQuorumWhenTheCrashedOneIsBackInTime(boolean isAnnounced) {
+        Ring ring = new Ring(ClusterPlan.ofNodes(3));
+        ring.cut((from, to, _) -> from == 3 || to == 3);
+        ring.cluster.runFor(300);
+        if (isAnnounced) {
+            ring.cluster.node(2).crashProcess();
+        } else {
+            ring.cluster.node(2).crashProcessAndWatcher();
+        }
+        ring.cluster.runFor(3000);
+        ring.cluster.node(2).start();
+        ring.cluster.runFor(30_000);
+        assertThat(ring.verdicts)
+                .filteredOn(verdict -> verdict.nodeId() == 1)
+                .isNotEmpty()
+                .allMatch(Verdict::isQuorate);
+    }
+
+    @Test
+    void theLeaveMessageOfAnEarlierProcessEndsNoLease() {
+        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: 6000"));
+        ring.cluster.capture(50 * MS);
+        ring.cluster.node(3).shutDown();
+        ring.cluster.runFor(3000);
+        ring.cluster.node(3).start();
+        ring.settle(20_000);
+        ring.cut((_, to, _) -> to == 3);
+        ring.set(1, "runtime.force_gather", CmapValue.string("yes"));
+        ring.cluster.runFor(50);
+        ring.cluster.replay();
+        assertThat(ring.overlapMs(3)).isNegative();
+    }
+
+    @Test
+    void anExpiredLeaseMakesWaitForAllWaitForTheAbsentNode() {
+        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem(LEASE).quorum("wait_for_all: 1"));
+        ring.cluster.node(3).shutDown();
+        ring.settle(5000);
+        ring.pause(2, 2000);
+        ring.cluster.runFor(30_000);
+        assertThat(ring.cluster.node(1).node().quorumStatus().quorate()).isFalse();
+        ring.cluster.node(3).start();
+        ring.cluster.runFor(10_000);
+        assertThat(ring.cluster.node(1).node().quorumStatus().quorate()).isTrue();
+    }
+
+    /** Node 1 answers pings as corosync does. */
+    @Test
+    void aStalledNodeGivesUpQuorumIfAMajorityHasLeases() {
+        Ring ring = new Ring(ClusterPlan.ofNodes(5));
+        for (int id = 2; id <= 5; id++) {
+            ring.set(id, "totem.silence_timeout", CmapValue.u32(1200));
+        }
+        ring.settle(3000);
+        ring.pause(4, 2000);
+        ring.cluster.runFor(10_000);
+        assertThat(ring.verdicts)
+                .filteredOn(verdict -> !verdict.isQuorate())
+                .extracting(Verdict::nodeId)
+                .containsOnly(4);
+        assertThat(Liveness.stragglers(ring.cluster)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatStartsHoldsUpARingThatLacksAnotherForOneTerm() {
+        Ring ring = new Ring(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
+        ring.cluster.node(5).shutDown();
+        ring.settle(10_000);
+        ring.cluster.node(4).shutDown();
+        ring.settle(10_000);
+        ring.cluster.node(4).start();
+        ring.cluster.runFor(3000);
+        assertThat(ring.cluster.node(1).node().services().gate().isInSync()).isTrue();
+        ring.cluster.runFor(3000);
+        assertThat(ring.cluster.node(1).node().services().gate().isInSync()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 400})
+    void aTimeoutOfTwoRoundTripsAndHalfASecondKeepsQuorum(int roundTripMs) {
+        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: " + (2 * roundTripMs + 500)));
+        ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
+        ring.cluster.runFor(20_000);
+        assertThat(ring.verdicts).isEmpty();
+    }
+}
