@@ -70,6 +70,7 @@ final class LoopOutputs extends MachineOutputs {
     public void prepareExitNotice(List<PreparedDatagram> datagrams) {
         if (exitWatcher != null) {
             exitWatcher.update(datagrams, sockets);
+            sockets.afterRetry(() -> prepareExitNotice(datagrams));
         }
     }
 

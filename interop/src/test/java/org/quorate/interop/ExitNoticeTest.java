@@ -21,6 +21,18 @@ class ExitNoticeTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final String REASON = "node 3 has exited, as its machine reports.";
     private static final Path SCRIPT = Path.of("../daemon/src/main/resources/org/quorate/daemon/exit-watcher.pl");
+
+    /** Binds a UDP port, and keeps it in the background while a file exists, for two minutes at most. */
+    private static final String HOLD_PORT = """
+            use IO::Socket::INET;
+            my $socket = IO::Socket::INET->new(Proto => 'udp', LocalAddr => $ARGV[0]) or die $@;
+            exit if fork;
+            close STDOUT;
+            close STDERR;
+            alarm 120;
+            select undef, undef, undef, 0.05 while -e $ARGV[1];
+            """;
+
     private static final RingSettings RING = RingSettings.quick()
             .withCrypto("nss", "aes256", "sha256")
             .with("token", "60000")
@@ -65,6 +77,25 @@ class ExitNoticeTest extends InteropTest {
             cluster.awaitRing(LIMIT, 2, 3);
             cluster.node(3).kill();
             cluster.awaitRing(LIMIT, 2);
+        }
+    }
+
+    @Test
+    void aSocketThatOpensLateIsAddedToTheNotice() throws IOException {
+        try (Cluster cluster = Cluster.of("exit-notice-late", RING.withLinks(2), QUORATE, QUORATE, QUORATE)) {
+            Path held = Files.createFile(cluster.node(3).directory().resolve("port-held"));
+            cluster.node(3)
+                    .namespace()
+                    .command("perl", "-e", HOLD_PORT, Namespace.address(3, 1) + ":5406", held.toString())
+                    .output();
+            Membership ring = form(cluster);
+            assertThat(Files.readAllLines(noticeFile(cluster))).hasSize(4);
+
+            Files.delete(held);
+            cluster.awaitLinks(LIMIT, List.of(0, 1));
+
+            assertThat(Files.readAllLines(noticeFile(cluster))).hasSize(8);
+            assertUnchanged(cluster, ring);
         }
     }
 

@@ -53,6 +53,7 @@ public final class LinkSockets implements AutoCloseable {
     private @Nullable ClusterConfiguration current;
 
     private long nextTryNanos;
+    private Runnable afterRetry = () -> {};
 
     public LinkSockets(Epoll epoll, Log log, LinkEvents events) {
         this.epoll = epoll;
@@ -103,9 +104,18 @@ public final class LinkSockets implements AutoCloseable {
         if (configuration != null && nowNanos >= nextTryNanos) {
             nextTryNanos = nowNanos + RETRY_NANOS;
             if (!closedPlaces.isEmpty() || hasNewInterface()) {
+                int before = socketsEver;
                 open(configuration);
+                if (socketsEver != before) {
+                    afterRetry.run();
+                }
             }
         }
+    }
+
+    /** Sets what is done when {@link #retry} has opened a socket, so that {@link #route} has new answers. */
+    public void afterRetry(Runnable action) {
+        afterRetry = action;
     }
 
     /** One that is gone is waited for. */
