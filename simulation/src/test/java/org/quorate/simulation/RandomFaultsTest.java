@@ -72,6 +72,14 @@ class RandomFaultsTest {
                 .isEmpty();
     }
 
+    /** In two of these runs a restarted node does not count the QDevice yet; in the other a node waits for a commit token after the hold time. */
+    @Test
+    void runsAtTheEdgeOfTheSplitBrainBoundsPass() throws InterruptedException {
+        for (long seed : new long[] {3665, 5258, 5572}) {
+            assertThat(SeedSearch.ofSeeds(seed, 1, Length.DEVICE, 1).failures()).isEmpty();
+        }
+    }
+
     @Test
     void aQuorumDeviceNeverMakesTwoPartitionsQuorate() throws InterruptedException {
         long[] seeds = FreshSeeds.of(FRESH_SEEDS).toArray();

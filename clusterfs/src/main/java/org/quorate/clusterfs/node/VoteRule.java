@@ -79,7 +79,10 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
 
     /** Returns whether no partition can be quorate without the node of one of these members, unless an operator lowers the votes. */
     public boolean isInEveryQuorum(List<ProcessId> members) {
-        return count.needsMajority() && 2 * configuredVotes(members) > total() + count.device();
+        // The other nodes must lack a quorum even with the QDevice's votes, and before they have begun to expect those
+        // (spec 30 §4.4).
+        long own = configuredVotes(members);
+        return count.needsMajority() && 2 * own > total() && 2 * (total() - own + count.device()) <= total();
     }
 
     private long total() {

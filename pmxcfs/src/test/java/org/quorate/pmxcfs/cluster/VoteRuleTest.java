@@ -84,6 +84,9 @@ class VoteRuleTest {
         assertThat(counted(5, 5, 0).isInEveryQuorum(members(2, 3, 9))).isFalse();
         assertThat(counted(6, 6, 1).isInEveryQuorum(members(1))).isFalse();
         assertThat(counted(6, 6, 1).isInEveryQuorum(members(1, 2))).isTrue();
+        assertThat(counted(7, 7, 2).isInEveryQuorum(members(1, 2)))
+                .as("a restarted node expects 5 votes, and has 3 with the QDevice")
+                .isFalse();
         assertThat(counted(5, 5, 0, VoteInfo.Flag.AUTO_TIE_BREAKER).isInEveryQuorum(members(1, 2)))
                 .isFalse();
     }

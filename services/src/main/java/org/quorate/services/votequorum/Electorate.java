@@ -10,6 +10,9 @@ final class Electorate {
     /** Votes the quorum device has to give, whether or not it gives them to somebody. */
     int deviceVotes;
 
+    /** The sum of the nodelist's votes; 0 without a nodelist. */
+    int listedVotes;
+
     private final List<Voter> voters = new ArrayList<>();
 
     Electorate(int localNodeId) {
@@ -72,6 +75,14 @@ final class Electorate {
             highest = voter.isMember() ? Math.max(highest, voter.expectedVotes) : highest;
         }
         return highest;
+    }
+
+    /**
+     * Returns the expected votes with those of a quorum device. A node expects the votes that {@code device.votes} gives only once all nodes
+     * have been present (spec 30 §4.4, step 15), so {@link #highestExpectedVotes} may include them on one node and not on another.
+     */
+    long expectedVotesWithDevice() {
+        return Math.max(highestExpectedVotes(), deviceVotes == 0 ? 0 : (long) listedVotes + deviceVotes);
     }
 
     void expectOfMembers(int expectedVotes) {

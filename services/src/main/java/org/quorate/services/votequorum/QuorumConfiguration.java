@@ -45,10 +45,12 @@ final class QuorumConfiguration {
      * @param ownVotes of this node
      * @param expectedVotes that this node begins with; {@link #UNSET} to keep the present ones
      * @param deviceVotes of the quorum device; {@link #UNSET} to keep the present ones
+     * @param listedVotes the sum of the nodelist's votes; 0 without a nodelist
      */
-    record Reading(@Nullable String error, boolean usable, int ownVotes, int expectedVotes, int deviceVotes) {
+    record Reading(
+            @Nullable String error, boolean usable, int ownVotes, int expectedVotes, int deviceVotes, int listedVotes) {
         static Reading failed(String error) {
-            return new Reading(error, false, 0, UNSET, UNSET);
+            return new Reading(error, false, 0, UNSET, UNSET, 0);
         }
 
         boolean hasExpectedVotes() {
@@ -166,7 +168,7 @@ final class QuorumConfiguration {
         if (runtime || settings.tieBreakerAtStart.isOn()) {
             cmap.set("runtime.votequorum.atb_type", CmapValue.u32(settings.tieBreaker.kind().number));
         }
-        return new Reading(null, true, ownVotes, ownExpected, deviceVotes);
+        return new Reading(null, true, ownVotes, ownExpected, deviceVotes, nodeList.expectedVotes);
     }
 
     private NodeList readNodeList() {

@@ -83,7 +83,7 @@ public final class QuorumLease {
             }
         }
         members = voters;
-        expectedVotes = electorate.highestExpectedVotes();
+        expectedVotes = electorate.expectedVotesWithDevice();
         absentVotes = Math.max(0, expectedVotes - electorate.deviceVotes - electorate.memberVotes());
         boolean _ = expiresNow();
     }

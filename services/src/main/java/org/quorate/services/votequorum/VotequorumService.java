@@ -157,6 +157,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private void take(QuorumConfiguration.Reading reading, boolean runtime) {
         Voter us = electorate.us;
         us.votes = reading.ownVotes();
+        electorate.listedVotes = reading.listedVotes();
         if (reading.hasExpectedVotes()) {
             us.expectedVotes = reading.expectedVotes();
         }

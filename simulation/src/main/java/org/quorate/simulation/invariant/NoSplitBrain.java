@@ -142,9 +142,9 @@ final class NoSplitBrain extends Invariant {
     /** With corosync's timing, a node that cannot send on links that are a few seconds old also waits for a commit token. */
     private static long mostAfterOneCutMs(SimulatedNode node) {
         TotemParameters totem = node.configuration().totem();
-        return node.configuration().knet().detection().fastRecovery()
-                ? totem.get(HOLD_MS) + totem.get(JOIN_MS)
-                : totem.get(TOKEN_MS) + 2L * totem.get(JOIN_MS);
+        long commitMs =
+                node.configuration().knet().detection().fastRecovery() ? 0 : totem.get(TOKEN_MS) + totem.get(JOIN_MS);
+        return totem.get(HOLD_MS) + totem.get(JOIN_MS) + commitMs;
     }
 
     private void report(Report old, Report later, String how) {
@@ -158,12 +158,18 @@ final class NoSplitBrain extends Invariant {
                         && Math.abs(node.driftPpm()) <= MOST_DRIFT_PPM);
     }
 
+    /** A node that has just started does not expect the QDevice's votes yet, but the guarantee counts them. */
     private static boolean isMajority(Report report) {
         SimulatedCluster cluster = report.process.node().cluster();
         int votes = report.members.stream()
                 .mapToInt(id -> cluster.node(id).configuredVotes())
                 .sum();
-        return 2 * votes > info(report.process.node()).highestExpected();
+        VotequorumInfo info = info(report.process.node());
+        int configured = cluster.nodes().stream()
+                .mapToInt(SimulatedNode::configuredVotes)
+                .sum();
+        return 2 * votes
+                > Math.max(info.highestExpected(), info.qdeviceVotes() == 0 ? 0 : configured + info.qdeviceVotes());
     }
 
     /** As with corosync, the verdict on a new ring waits for the quorum device, for at most its {@code sync_timeout} (docs/qdevice.md). */
