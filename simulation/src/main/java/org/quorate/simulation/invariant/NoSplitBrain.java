@@ -26,7 +26,7 @@ import org.quorate.simulation.SimulatedNode;
  *   <li>If one node is cut off in either direction or in both, and nothing else is wrong, it is stale for at most the {@code hold} time of an
  *       idle token and one {@code join} period. That is how far the token timeouts of two nodes can be apart, and it is what corosync does ({@code OneWayFaultsTest} of the
  *       module {@code interop}).
- *   <li>After any other faults it is stale for at most {@code token} and twice {@code consensus} from when they stop changing: corosync's
+ *   <li>After any other faults it is stale for at most {@code token} and twice {@code consensus} from when they stop changing and the last link has come up: corosync's
  *       time to miss the token, to fail at one formation and to form a ring. While datagrams get lost corosync has no bound.
  * </ul>
  *
@@ -66,8 +66,14 @@ final class NoSplitBrain extends Invariant {
     private final Map<Processor, Report> reports = new LinkedHashMap<>();
     private boolean hasConflict;
 
+    /** After a repair the links come up one by one, and each can make a formation fail. So the network is steady only from the last. */
+    private long lastLinkUpNanos;
+
     @Override
     void onEvent(Processor process, NodeEvent event) {
+        if (event instanceof NodeEvent.LinkChanged link && link.up()) {
+            lastLinkUpNanos = process.node().cluster().nowNanos();
+        }
         if (!(event instanceof NodeEvent.QuorumChanged changed)) {
             return;
         }
@@ -125,7 +131,7 @@ final class NoSplitBrain extends Invariant {
         }
         TotemParameters totem = node.configuration().totem();
         long staleMs = (now - old.staleNanos) / NANOS_PER_MS;
-        long steadyMs = Math.min(staleMs, (now - cluster.lastFaultNanos()) / NANOS_PER_MS);
+        long steadyMs = Math.min(staleMs, (now - Math.max(cluster.lastFaultNanos(), lastLinkUpNanos)) / NANOS_PER_MS);
         if (isWaitingForDevice(node)) {
             return;
         }
