@@ -136,14 +136,20 @@ final class LocalCluster {
         }
     }
 
-    /** Starts the node's part of the cluster file system, mounted if that is possible. */
-    Process startFiles(LocalNode node) throws CommandFailure {
+    /** Starts the node's part of the cluster file system, mounted if that is possible. One that runs already is returned: it connects to a new daemon by itself. */
+    ProcessHandle startFiles(LocalNode node) throws CommandFailure {
+        ProcessHandle running = node.files().process().orElse(null);
+        if (running != null) {
+            return running;
+        }
         String launcher = System.getProperty("org.quorate.launcher");
         if (launcher == null) {
             throw new CommandFailure("the file system can only be started through the quorate launcher");
         }
         try {
-            return node.files().start(Path.of(launcher), LocalFiles.obstacle().isEmpty());
+            return node.files()
+                    .start(Path.of(launcher), LocalFiles.obstacle().isEmpty())
+                    .toHandle();
         } catch (IOException failed) {
             throw new CommandFailure("cannot start the file system of " + node.name() + ": " + failed.getMessage());
         }
@@ -152,8 +158,7 @@ final class LocalCluster {
     /** Ends the node's part of the cluster file system, if it runs; in order, or by SIGKILL. */
     static void endFiles(LocalNode node, boolean inOrder, Duration patience)
             throws CommandFailure, InterruptedException {
-        ProcessHandle files = node.files().process().orElse(null);
-        if (files != null) {
+        for (ProcessHandle files : node.files().processes()) {
             boolean ended = inOrder ? LocalNode.stop(files, patience) : LocalNode.kill(files, patience);
             if (!ended && files.isAlive() && !LocalNode.kill(files, patience)) {
                 throw new CommandFailure("process " + files.pid() + " could not be ended");

@@ -38,7 +38,12 @@ final class NodeCommands {
         public Integer call() throws CommandFailure, InterruptedException {
             LocalNode node = LocalCluster.node(local.playground(), id);
             if (node.process().isPresent()) {
-                throw new CommandFailure(ExitCode.ALREADY_UP, node.name() + " runs already");
+                if (!node.files().wasStarted() || node.files().process().isPresent()) {
+                    throw new CommandFailure(ExitCode.ALREADY_UP, node.name() + " runs already");
+                }
+                System.out.println("pmxcfs of " + node.name() + " started, process "
+                        + local.startFiles(node).pid());
+                return ExitCode.OK;
             }
             Process started = local.start(node);
             long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -50,8 +55,8 @@ final class NodeCommands {
                 try (ControlClient client = node.connect(Duration.ofSeconds(1))) {
                     System.out.println(
                             node.name() + " started, process " + client.info().pid());
-                    if (Files.exists(node.files().log())) {
-                        Process _ = local.startFiles(node);
+                    if (node.files().wasStarted()) {
+                        ProcessHandle _ = local.startFiles(node);
                     }
                     return ExitCode.OK;
                 } catch (ClusterAccessException notYet) {

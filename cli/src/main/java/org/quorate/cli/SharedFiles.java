@@ -42,7 +42,7 @@ final class SharedFiles {
         if (!mounted) {
             System.out.println("Shared files are not mounted: " + obstacle + ". 'quorate fs' reaches them.");
         }
-        List<Process> started = new ArrayList<>();
+        List<ProcessHandle> started = new ArrayList<>();
         for (LocalNode node : playground.nodes()) {
             started.add(local.startFiles(node));
         }
@@ -53,8 +53,6 @@ final class SharedFiles {
             String message = "Shared files: " + failed.getMessage() + "; see "
                     + playground.nodes().getFirst().files().log();
             if (local.isDiskFull()) {
-                // those that could not write their numbers are found nowhere later
-                started.forEach(Process::destroy);
                 throw new CommandFailure(message);
             }
             System.out.println(message);
@@ -62,7 +60,7 @@ final class SharedFiles {
         System.out.println();
     }
 
-    private void awaitReady(List<Process> started) throws IOException, InterruptedException {
+    private void awaitReady(List<ProcessHandle> started) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE_NANOS;
         for (int i = 0; i < started.size(); i++) {
             LocalNode node = playground.nodes().get(i);

@@ -16,7 +16,7 @@ final class Shutdown {
     /** Ends what runs, file systems first; how many nodes there were. */
     static int of(Playground playground) throws CommandFailure, InterruptedException {
         for (LocalNode node : playground.nodes()) {
-            node.files().process().ifPresent(ProcessHandle::destroy);
+            node.files().processes().forEach(ProcessHandle::destroy);
         }
         for (LocalNode node : playground.nodes()) {
             LocalCluster.endFiles(node, true, PATIENCE);

@@ -3,6 +3,8 @@ package org.quorate.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,43 @@ class UpTest extends LocalClusterTest {
                         .succeeded(),
                 "no other /dev/fuse can be made here");
         filesAreSharedWithQuorum();
+    }
+
+    @Test
+    void startAndUpStartOnlyWhatIsNotRunningAndDownRemovesEverything() throws IOException {
+        succeed("up", "--no-follow", "--nodes", "1");
+        Path daemonPid = cluster.resolve("node1/corosync.pid");
+        Path filesPid = cluster.resolve("node1/fs/pid");
+        String files = Files.readString(filesPid);
+
+        for (String[] command : List.of(new String[] {"start", "1"}, new String[] {"up", "--no-follow"})) {
+            kill(daemonPid);
+            succeed(command);
+            assertThat(filesPid).hasContent(files);
+            await("a write after " + command[0], () -> write(1, command[0]), Command.Outcome::succeeded);
+        }
+        assertThat(quorate("start", "1").exit()).isEqualTo(101);
+
+        String daemon = Files.readString(daemonPid);
+        kill(filesPid);
+        succeed("start", "1");
+        assertThat(daemonPid).hasContent(daemon);
+        await("the new mount", () -> read(1), outcome -> outcome.stdout().equals("up\n"));
+
+        // Two commands that start a node at the same time can leave a file system without its pid file.
+        Files.delete(filesPid);
+        succeed("down");
+        assertThat(cluster).doesNotExist();
+        assertThat(in("cat", "/proc/mounts").stdout()).doesNotContain(cluster.toString());
+        assertThat(processes()).isEmpty();
+    }
+
+    private static void kill(Path pidFile) throws IOException {
+        ProcessHandle process = ProcessHandle.of(
+                        Long.parseLong(Files.readString(pidFile).strip()))
+                .orElseThrow();
+        process.destroyForcibly();
+        process.onExit().join();
     }
 
     private void filesAreSharedWithQuorum() {

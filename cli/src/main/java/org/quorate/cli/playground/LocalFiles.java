@@ -45,11 +45,6 @@ public final class LocalFiles {
         return directory.resolve("pid");
     }
 
-    /** Has its number all the time; the process writes its own file when it is ready, and removes it before its end. */
-    private Path startedFile() {
-        return directory.resolveSibling("pmxcfs.started");
-    }
-
     /** Why it cannot be mounted on this machine by this user, or an empty string. */
     public static String obstacle() {
         return Mount.obstacle();
@@ -57,17 +52,35 @@ public final class LocalFiles {
 
     /** The process, if it runs, also while it comes up or ends. */
     public Optional<ProcessHandle> process() {
-        return processIn(pidFile()).or(() -> processIn(startedFile()));
+        return ready().or(() -> processes().stream().findFirst());
     }
 
-    private Optional<ProcessHandle> processIn(Path file) {
+    /**
+     * Returns all of this user's processes that were started as this file system. The pid file is not enough to find them: a process has none
+     * while it starts or exits, and two commands at the same time can start two.
+     */
+    public List<ProcessHandle> processes() {
+        return ProcessHandle.allProcesses().filter(this::isThisFileSystem).toList();
+    }
+
+    private boolean isThisFileSystem(ProcessHandle process) {
+        return LocalNode.hasText(process.pid(), "\0--pid-file\0" + pidFile() + "\0")
+                && Ids.userOf(Path.of("/proc/" + process.pid())) == Ids.user();
+    }
+
+    private Optional<ProcessHandle> ready() {
         try {
             long pid = Long.parseLong(
-                    Files.readString(file, StandardCharsets.US_ASCII).strip());
-            return ProcessHandle.of(pid).filter(process -> process.isAlive() && LocalNode.names(pid, pidFile()));
+                    Files.readString(pidFile(), StandardCharsets.US_ASCII).strip());
+            return ProcessHandle.of(pid).filter(this::isThisFileSystem);
         } catch (IOException | NumberFormatException none) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether this node was started with a file system. */
+    public boolean wasStarted() {
+        return Files.exists(log());
     }
 
     /**
@@ -107,19 +120,12 @@ public final class LocalFiles {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().put(LocalNode.PROCESS_NAME, "quorate-files");
-        Process process = builder.start();
-        try {
-            Path _ = Files.writeString(startedFile(), process.pid() + "\n", StandardCharsets.US_ASCII);
-        } catch (IOException full) {
-            process.destroy();
-            throw full;
-        }
-        return process;
+        return builder.start();
     }
 
     /** Whether it has come up. */
     public boolean isReady() {
-        return processIn(pidFile()).isPresent();
+        return ready().isPresent();
     }
 
     /** Connects to it. */

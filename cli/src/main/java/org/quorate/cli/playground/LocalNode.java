@@ -98,10 +98,15 @@ public final class LocalNode {
 
     /** Whether a process has a file on its command line. */
     static boolean names(long pid, Path path) {
+        return hasText(pid, path.toString());
+    }
+
+    /** Returns whether a process's command line, in which a NUL ends each argument, contains the text. */
+    static boolean hasText(long pid, String text) {
         try {
             String commandLine = Files.readString(Path.of("/proc/" + pid + "/cmdline"), StandardCharsets.ISO_8859_1);
-            String file = new String(path.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-            return commandLine.contains(file);
+            String bytes = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            return commandLine.contains(bytes);
         } catch (IOException gone) {
             return false;
         }
