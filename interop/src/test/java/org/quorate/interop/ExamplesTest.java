@@ -69,6 +69,26 @@ class ExamplesTest extends InteropTest {
         }
     }
 
+    /** The client asks its node who has stayed in the ring, and corosync must answer as Quorate does. */
+    @Test
+    void aLeaderOnCorosyncStaysWhileAnotherNodeRestarts() {
+        try (Cluster cluster = Cluster.of("example-restart", RingSettings.quick(), REAL, QUORATE, QUORATE)) {
+            cluster.form();
+            try (ExampleProcess first = ExampleProcess.start(cluster.node(1), "LeaderElection")) {
+                String own = first.await("I lead, term ");
+                cluster.node(3).shutDown();
+                cluster.awaitRing(CHANGE, 1, 2);
+                cluster.node(3).start();
+                cluster.awaitRingOfAll(CHANGE);
+                try (ExampleProcess third = ExampleProcess.start(cluster.node(3), "LeaderElection")) {
+                    assertThat(token(third.await("1:" + first.pid() + " leads, term ")))
+                            .isEqualTo(token(own));
+                }
+                assertThat(first.lines()).noneMatch(line -> line.contains("nobody leads here"));
+            }
+        }
+    }
+
     @Test
     void theLeaderStaysUntilItIsGone() {
         try (Cluster cluster = Cluster.of("example-leader", RingSettings.quick(), QUORATE, REAL, QUORATE)) {

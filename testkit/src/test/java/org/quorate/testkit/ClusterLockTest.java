@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.FencingGate;
@@ -19,6 +20,7 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 import org.quorate.client.Member;
+import org.quorate.client.Quorum;
 import org.quorate.client.Subscription;
 import org.quorate.client.replicated.ClusterLock;
 import org.quorate.client.replicated.LeaderElection;
@@ -86,6 +88,74 @@ class ClusterLockTest {
             nodes.await("the loss", () -> !held.isHeld(), PATIENCE);
             nodes.await("nobody", () -> election.now().leader().isEmpty(), PATIENCE);
         }
+    }
+
+    /**
+     * The node goes from one quorate ring straight into another, and the silent member keeps the others from telling it what they did. If
+     * a crash interrupts the merge, no event of the node even says that anybody had left.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPausedNodeThatMergesStraightBackHasLostIt(boolean isMergeInterrupted) {
+        try (TestCluster nodes = TestCluster.ofNodes(5, 1)) {
+            nodes.network(0, Duration.ofMillis(5), Duration.ZERO);
+            nodes.awaitRing();
+            Cluster paused = nodes.connect(1);
+            ClusterLock.Grant held = ClusterLock.join(paused, "backup").acquire(PATIENCE);
+            LeaderElection election = LeaderElection.join(paused, "backup", now -> {});
+            nodes.await("a leader", () -> election.now().isOwn(), PATIENCE);
+            List<Quorum> seen = new ArrayList<>();
+            Subscription _ = paused.watchQuorum(seen::add);
+            if (isMergeInterrupted) {
+                Subscription _ = paused.configuration()
+                        .track("runtime.members.2.join_count", (key, now, before) -> nodes.crash(5));
+            }
+
+            nodes.pause(1);
+            nodes.run(MINUTE);
+            ClusterLock.Grant next =
+                    ClusterLock.join(nodes.connect(2), "backup").acquire(PATIENCE);
+            LeaderElection other = LeaderElection.join(nodes.connect(2), "backup", now -> {});
+            nodes.await("the next leader", () -> other.now().isOwn(), PATIENCE);
+            joinSilently(nodes.connect(3));
+            seen.clear();
+            nodes.resume(1);
+            nodes.run(MINUTE);
+
+            assertThat(seen)
+                    .isNotEmpty()
+                    .allMatch(now -> now.quorate() && now.nodes().size() == (isMergeInterrupted ? 4 : 5));
+            assertThat(held.isHeld()).isFalse();
+            assertThat(election.now().isOwn()).isFalse();
+            assertThat(next.isHeld()).isTrue();
+            assertThat(other.now().isOwn()).isTrue();
+        }
+    }
+
+    @Test
+    void aHolderKeepsItWhileAMinorityRestartsLeavesAndReturns() {
+        try (TestCluster nodes = TestCluster.ofNodes(3, 1)) {
+            nodes.awaitRing();
+            ClusterLock.Grant held =
+                    ClusterLock.join(nodes.connect(1), "backup").acquire(PATIENCE);
+            joinSilently(nodes.connect(2));
+
+            nodes.crash(3);
+            nodes.restart(3);
+            nodes.run(MINUTE);
+            nodes.partition(List.of(1, 2), List.of(3));
+            nodes.run(MINUTE);
+            nodes.heal();
+            nodes.awaitRing();
+            nodes.run(PATIENCE);
+
+            assertThat(held.isHeld()).isTrue();
+        }
+    }
+
+    private static void joinSilently(Cluster cluster) {
+        cluster.join("quorate-lock/backup", new Silent());
+        cluster.join("quorate-election/backup", new Silent());
     }
 
     /** The holder's node gives up quorum when its lease expires, before the others may evict it. */

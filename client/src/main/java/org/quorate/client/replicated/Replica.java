@@ -158,7 +158,7 @@ final class Replica implements AutoCloseable {
 
     // ---- what the group and the node say
 
-    /** Without a connection to the quorum service this member would miss a loss of quorum, so it assumes one. */
+    /** An empty value means that this member may have missed a loss of quorum, so it assumes one. */
     private void onQuorum(Optional<Quorum> known) {
         told(() -> {
             ownStanding =
@@ -604,10 +604,14 @@ final class Replica implements AutoCloseable {
 
     /**
      * Under the lock. A loss of quorum on this node counts at once. The members agree on it only later, by a message that a broken ring
-     * does not deliver and in a round that a stalled member holds up.
+     * does not deliver and in a round that a stalled member holds up. Quorum in another ring than the group's does not make the
+     * group's state current, because the group's events may be behind.
      */
     Phase phase() {
-        return ownStanding.isQuorate() ? phase : Phase.NO_QUORUM;
+        if (!ownStanding.isQuorate()) {
+            return Phase.NO_QUORUM;
+        }
+        return phase == Phase.QUORATE && !ownStanding.ring().equals(ring) ? Phase.FORMING : phase;
     }
 
     /** Whether all members have this version; under the lock. */

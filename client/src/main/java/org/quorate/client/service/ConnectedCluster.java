@@ -116,7 +116,8 @@ public final class ConnectedCluster implements Cluster {
 
     /**
      * As {@link #watchQuorum}, for this module's own use: the follower is called by the thread that reads quorum events, whatever the
-     * application's listeners do, and gets an empty value while there is no connection. It must neither block nor throw.
+     * application's listeners do, and gets an empty value while there is no connection. It also gets one before a quorate ring if other
+     * nodes may have had quorum without this one since the ring before. It must neither block nor throw.
      */
     public Subscription followQuorum(Consumer<Optional<Quorum>> follower) {
         return quorumSession().follow(follower);

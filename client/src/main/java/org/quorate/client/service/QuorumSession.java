@@ -33,6 +33,9 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
     /** Held while followers are called: each is called in order. */
     private final Lock delivery;
 
+    /** Used under {@link #delivery}, and only while there are followers. */
+    private final QuorumContinuity continuity;
+
     private final Scheduling scheduling;
     private final Scheduling.Gate told;
     private volatile Known known = new Known(null, null);
@@ -51,6 +54,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
         scheduling = endpoint.scheduling();
         delivery = scheduling.newLock();
         told = scheduling.newGate();
+        continuity = new QuorumContinuity(endpoint, options);
         listeners = new QuorumListeners(scheduling, () -> known.quorum);
         session = new ServiceSession(endpoint, Service.QUORUM, options, this);
     }
@@ -92,11 +96,23 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
             if (now.quorum != null) {
                 listeners.publish(now.quorum);
             }
-            followers.forEach(follower -> follower.accept(Optional.ofNullable(now.quorum)));
+            if (!followers.isEmpty()) {
+                tellFollowers(now.quorum);
+            }
         } finally {
             delivery.unlock();
         }
         told.signal();
+    }
+
+    private void tellFollowers(@Nullable Quorum now) {
+        if (now == null || !now.quorate()) {
+            continuity.interrupt();
+        } else if (!continuity.extendsTo(now)) {
+            followers.forEach(follower -> follower.accept(Optional.empty()));
+            continuity.restartAt(now);
+        }
+        followers.forEach(follower -> follower.accept(Optional.ofNullable(now)));
     }
 
     @Override
@@ -144,7 +160,14 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
     Subscription follow(Consumer<Optional<Quorum>> follower) {
         delivery.lock();
         try {
-            follower.accept(Optional.ofNullable(known.quorum));
+            Quorum now = known.quorum;
+            if (followers.isEmpty()) {
+                continuity.interrupt();
+                if (now != null && now.quorate()) {
+                    continuity.restartAt(now);
+                }
+            }
+            follower.accept(Optional.ofNullable(now));
             followers.add(follower);
         } finally {
             delivery.unlock();
@@ -154,7 +177,10 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
 
     @Override
     public void close() {
+        // The reading thread may wait in a call of the continuity check, and may connect that again before it ends.
+        continuity.disconnect();
         session.close();
+        continuity.disconnect();
         listeners.close();
     }
 }

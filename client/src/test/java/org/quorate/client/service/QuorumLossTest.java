@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.client.Cluster;
+import org.quorate.client.ClusterUnavailableException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.replicated.ClusterLock;
@@ -54,7 +55,8 @@ class QuorumLossTest {
                 service -> switch (service) {
                     case QUORUM -> quorum;
                     case CPG -> cpg;
-                    default -> cfg;
+                    case CFG -> cfg;
+                    case CMAP, VOTEQUORUM -> throw new ClusterUnavailableException("no " + service);
                 },
                 ConnectOptions.DEFAULT.withPid(PID).withReconnect(ReconnectPolicy.NEVER));
         lock = ClusterLock.join(cluster, "backup");
@@ -87,6 +89,12 @@ class QuorumLossTest {
     void whileTheRingDeliversNothing() throws InterruptedException {
         cpg.onSend = multicast -> {};
         quorum.event(new QuorumMessages.QuorumV1(false, RING, NODES));
+        assertLost();
+    }
+
+    @Test
+    void whenTheNodeDoesNotSayWhoHasStayedInANewRing() throws InterruptedException {
+        quorum.event(new QuorumMessages.QuorumV1(true, new RingId(NODE, 16), NODES));
         assertLost();
     }
 

@@ -1,0 +1,141 @@
+package org.quorate.client.service;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
+import org.quorate.client.ClusterException;
+import org.quorate.client.ConnectOptions;
+import org.quorate.client.Quorum;
+import org.quorate.client.ReconnectPolicy;
+import org.quorate.client.connection.Endpoint;
+import org.quorate.config.cmap.CmapValue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether other nodes can have had quorum without this one between two of its quorate rings. A node that was paused and evicted can
+ * merge straight back, and then never reports a loss of quorum.
+ *
+ * <p>A node has <em>stayed</em> if it was in every ring of this node in between. A ring without this node contains none that stayed. So
+ * if those have a majority of the votes, no such ring was quorate. If all nodes of the new ring have stayed, no such ring shares a node with it,
+ * and two majorities would.
+ *
+ * <p>Who stayed is read from {@code runtime.members}, which counts every ring (spec 30 §1.6). The lists of joined and left nodes in events
+ * omit a merge whose synchronization was interrupted (spec 30 §2.2).
+ *
+ * <p>One thread at a time may call, but any thread may {@link #disconnect}.
+ */
+final class QuorumContinuity {
+    private static final Logger LOG = LoggerFactory.getLogger(QuorumContinuity.class);
+
+    /** Short, because the next quorum event is not read meanwhile. */
+    private static final Duration CALL_TIMEOUT = Duration.ofMillis(100);
+
+    private static final Optional<CmapValue> JOINED = Optional.of(CmapValue.string("joined"));
+
+    private final Endpoint endpoint;
+    private final ConnectOptions options;
+    private volatile @Nullable MapSession map;
+    private volatile @Nullable VotesSession votes;
+
+    /** The last quorate ring; null after a loss of quorum. */
+    private @Nullable RingId ring;
+
+    private Map<Integer, CmapValue> joinCounts = Map.of();
+
+    QuorumContinuity(Endpoint endpoint, ConnectOptions options) {
+        this.endpoint = endpoint;
+        // A restarted daemon counts from 1 again, so a lost connection must stay lost.
+        this.options = options.withCallTimeout(CALL_TIMEOUT).withReconnect(ReconnectPolicy.NEVER);
+    }
+
+    /** Starts from this quorate ring. Connecting can take seconds, so nothing may rely on quorum during this call. */
+    void restartAt(Quorum now) {
+        disconnect();
+        ring = now.ring();
+        joinCounts = Map.of();
+        try {
+            map = new MapSession(endpoint, options, MapSession.Which.CONFIGURATION).open();
+            votes = new VotesSession(endpoint, options).open();
+            joinCounts = readJoinCounts(now.nodes());
+        } catch (ClusterException e) {
+            LOG.warn("The members of ring {} cannot be read; locks and leaderships will end with that ring", ring, e);
+        }
+    }
+
+    /** Quorum is lost or unknown. */
+    void interrupt() {
+        ring = null;
+    }
+
+    /** Returns whether quorum has certainly been this node's up to this quorate ring. If not, the caller must {@link #restartAt} it. */
+    boolean extendsTo(Quorum now) {
+        if (ring == null) {
+            return false;
+        }
+        if (now.ring().equals(ring)) {
+            return true;
+        }
+        try {
+            Map<Integer, CmapValue> before = joinCounts;
+            joinCounts = readJoinCounts(now.nodes());
+            ring = now.ring();
+            List<Integer> stayed = joinCounts.entrySet().stream()
+                    .filter(node -> node.getValue().equals(before.get(node.getKey())))
+                    .map(Map.Entry::getKey)
+                    .sorted()
+                    .toList();
+            return stayed.size() == now.nodes().size() || hasMajority(stayed);
+        } catch (ClusterException e) {
+            LOG.warn("The members of ring {} cannot be read, which counts as a loss of quorum", now.ring(), e);
+            return false;
+        }
+    }
+
+    /** Omits nodes that have left again, because the map may be some rings ahead of the event. */
+    private Map<Integer, CmapValue> readJoinCounts(List<Integer> nodes) {
+        MapSession session = connected(map);
+        Map<Integer, CmapValue> counts = new HashMap<>();
+        for (int node : nodes) {
+            String member = "runtime.members." + Integer.toUnsignedString(node);
+            // The status is read first: a node that returns between the two reads then has a higher count.
+            if (session.get(member + ".status").equals(JOINED)) {
+                session.get(member + ".join_count").ifPresent(count -> counts.put(node, count));
+            }
+        }
+        return counts;
+    }
+
+    /** A QDevice's votes are among the expected ones and never counted as staying, because it may have voted for the other side. */
+    private boolean hasMajority(List<Integer> nodes) {
+        VotesSession session = connected(votes);
+        long sum = 0;
+        for (int node : nodes) {
+            sum += Integer.toUnsignedLong(session.of(node).votes());
+        }
+        return 2 * sum > Integer.toUnsignedLong(session.local().highestExpected());
+    }
+
+    private static <T> T connected(@Nullable T session) {
+        if (session == null) {
+            throw new ClusterException("there is no connection to the node");
+        }
+        return session;
+    }
+
+    /** Closes the connections, which ends a call that waits for the node. */
+    void disconnect() {
+        MapSession openMap = map;
+        if (openMap != null) {
+            openMap.close();
+        }
+        VotesSession openVotes = votes;
+        if (openVotes != null) {
+            openVotes.close();
+        }
+    }
+}
