@@ -9,25 +9,44 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 
 /**
  * A lock of the whole cluster (spec 70 §3.1), for who has the {@link MachineLock}. One that an earlier command of this machine could not give
  * back, being killed or without quorum, is known by a note and taken over at once.
+ *
+ * <p>The note has the directory's mtime, in whole seconds, which alone does not identify a lock. Three rules do:
+ *
+ * <ul>
+ *   <li>The lock is renewed with the noted mtime before it is taken over or removed. The file system refuses that for a directory of
+ *       another node or of a later second, and otherwise keeps the lock from expiring for 120 s.
+ *   <li>The note is deleted before the rmdir. So no note outlives a release, after which this node can make the directory again within the same
+ *       second. After an expiry, this node's clock is 120 s further.
+ *   <li>A mkdir that fails leaves no note. If it took effect nevertheless, nobody holds that lock, and it expires.
+ * </ul>
  */
 public final class TreeLock implements AutoCloseable {
     private static final String NOTE = "lock-";
 
     private final String id;
-    private final Path directory;
+    private final LockDirectory directory;
     private final Path note;
     private final Operator operator;
 
     private TreeLock(String id, Operator operator) {
+        this(
+                id,
+                new LockDirectory.Mounted(EtcPve.PRIVATE.resolve("lock").resolve(id)),
+                ThisMachine.RUN.resolve(NOTE + id),
+                operator);
+    }
+
+    TreeLock(String id, LockDirectory directory, Path note, Operator operator) {
         this.id = id;
-        this.directory = EtcPve.PRIVATE.resolve("lock").resolve(id);
-        this.note = ThisMachine.RUN.resolve(NOTE + id);
+        this.directory = directory;
+        this.note = note;
         this.operator = operator;
     }
 
@@ -60,55 +79,70 @@ public final class TreeLock implements AutoCloseable {
     }
 
     private void giveBack() throws IOException {
-        if (Files.exists(directory) && isOurs()) {
-            Files.delete(directory);
+        FileTime made = renewIfOurs();
+        Files.deleteIfExists(note);
+        if (made == null) {
+            return;
         }
-        Files.delete(note);
+        try {
+            directory.delete();
+        } catch (AccessDeniedException noQuorum) {
+            // Only this error says that nothing has changed. After any other the rmdir may still take effect, and must
+            // not be repeated.
+            Files.writeString(note, made.toString());
+            throw noQuorum;
+        }
     }
 
-    private boolean tryToTake() throws IOException {
-        if (!EtcPve.isQuorate()) {
+    boolean tryToTake() throws IOException {
+        if (!directory.isQuorate()) {
             throw new Refusal("cfs-lock '" + id + "' error: no quorum!");
         }
-        Files.createDirectories(directory.getParent());
         try {
-            Files.createDirectory(directory);
+            directory.create();
         } catch (FileAlreadyExistsException held) {
             return takeOverOrAsk();
         }
-        Files.writeString(note, stamp());
+        Files.writeString(note, directory.mtime().toString());
         return true;
     }
 
     private boolean takeOverOrAsk() throws IOException {
         try {
-            if (isOurs()) {
-                renew();
+            if (renewIfOurs() != null) {
                 return true;
             }
             // has it removed if it is older than 120 s
-            Files.setLastModifiedTime(directory, FileTime.fromMillis(0));
+            directory.setMtime(FileTime.fromMillis(0));
             return false;
         } catch (AccessDeniedException | NoSuchFileException stillHeldOrJustFreed) {
             return false;
         }
     }
 
-    private boolean isOurs() throws IOException {
-        return stamp().equals(FileTrees.text(note));
+    /**
+     * Returns the mtime of the lock, or null if the directory is gone or is not the noted one.
+     *
+     * @throws AccessDeniedException without quorum, or if the directory is another's in spite of its mtime
+     */
+    private @Nullable FileTime renewIfOurs() throws IOException {
+        try {
+            FileTime made = directory.mtime();
+            if (!made.toString().equals(FileTrees.text(note))) {
+                return null;
+            }
+            directory.setMtime(made);
+            return made;
+        } catch (NoSuchFileException gone) {
+            return null;
+        }
     }
 
-    private String stamp() throws IOException {
-        return Files.getLastModifiedTime(directory).toString();
-    }
-
-    /** For another 120 s; fails if it has gone to another node meanwhile. */
+    /** Keeps the lock for another 120 s; fails if it has been lost meanwhile. */
     public void renew() throws IOException {
-        // the file system takes no time that goes back
-        long millis = Math.max(
-                System.currentTimeMillis(), Files.getLastModifiedTime(directory).toMillis());
-        Files.setLastModifiedTime(directory, FileTime.fromMillis(millis));
-        Files.writeString(note, stamp());
+        if (renewIfOurs() == null) {
+            throw new Refusal("cfs-lock '" + id + "' error: the lock has expired or was removed");
+        }
     }
 
     @Override
@@ -116,7 +150,7 @@ public final class TreeLock implements AutoCloseable {
         try {
             giveBack();
         } catch (IOException e) {
-            operator.advise("the lock '" + id + "' is given back later: "
+            operator.advise("the lock '" + id + "' is given back later, or expires after 120 s: "
                     + Refusal.of(e).text());
         }
     }
