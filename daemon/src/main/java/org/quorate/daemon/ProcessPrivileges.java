@@ -14,11 +14,12 @@ import org.quorate.posix.process.Scheduling;
  *
  * <p>Memory is locked page by page when it is first touched: a virtual machine reserves much more than it uses, and locking all
  * of that would multiply the resident size.
+ *
+ * <p>No thread gets a lower priority than the process has, not even the JVM's compiler. After a crash every thread needs the CPU to exit, and
+ * the exit notice waits for the last one ({@link ExitWatcher}).
  */
 final class ProcessPrivileges {
     private static final int HIGHEST_NICE = -20;
-    /** The virtual machine's thread that compiles what runs often, for a tenth of a second at a time. */
-    private static final String OPTIMIZER = "C2 CompilerThre";
 
     private final Log log;
 
@@ -47,19 +48,7 @@ final class ProcessPrivileges {
                 && (moved || !system.moveToRootCgroup().equals("auto") || !retryInRootCgroup())) {
             setNice(HIGHEST_NICE);
         }
-        if (!Scheduling.isRoundRobin()) {
-            letOptimizerYield();
-        }
         lockMemory();
-    }
-
-    /** Without real-time scheduling the token would wait while the optimizer has the processor. */
-    private void letOptimizerYield() {
-        try {
-            Scheduling.idle(OPTIMIZER);
-        } catch (PosixException e) {
-            warn("Could not lower the priority of thread %s: %s (%d)", OPTIMIZER, e.errnoText(), e.errno());
-        }
     }
 
     private boolean retryInRootCgroup() {

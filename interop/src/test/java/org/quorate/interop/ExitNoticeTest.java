@@ -66,6 +66,21 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
+    /** A killed thread needs the CPU to exit, and the notice waits for the last one. Under SCHED_IDLE that takes seconds on a busy machine. */
+    @Test
+    void noThreadOfTheDaemonHasTheIdlePolicy() {
+        try (Cluster cluster = Cluster.of("exit-notice-policy", RING, QUORATE)) {
+            cluster.form();
+            String policies = Command.of(
+                            "chrt",
+                            "--all-tasks",
+                            "--pid",
+                            Long.toString(cluster.node(1).pid()))
+                    .output();
+            assertThat(policies).contains("SCHED_OTHER").doesNotContain("SCHED_IDLE");
+        }
+    }
+
     /** corosync would start its consensus timeout at the notice, and so could evict a node that is cut off too early. */
     @Test
     void thereIsNoNoticeWhileAMemberRunsCorosync() {
