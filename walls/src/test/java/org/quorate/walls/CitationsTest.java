@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -142,6 +143,17 @@ class CitationsTest {
             }
         });
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void differencesAreNumberedWithoutGapsOrRepeats() throws IOException {
+        List<Integer> rows = all(ANCHOR, Files.readString(ROOT.resolve("docs/differences.md"))).stream()
+                .map(Integer::valueOf)
+                .sorted()
+                .toList();
+        assertThat(rows)
+                .isNotEmpty()
+                .isEqualTo(IntStream.rangeClosed(1, rows.size()).boxed().toList());
     }
 
     @Test
