@@ -35,9 +35,52 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
 
     private static final int DEFAULT = 1;
 
+    // These are bits of the flags that votequorum reports to its clients (spec 40 §13).
+    private static final int TWO_NODE = 1;
+    private static final int LAST_MAN_STANDING = 8;
+    private static final int AUTO_TIE_BREAKER = 16;
+    private static final int ALLOW_DOWNSCALE = 32;
+    private static final int QDEVICE_REGISTERED = 64;
+    private static final int QDEVICE_MASTER_WINS = 512;
+
+    /** With these, what is quorate is more than arithmetic of the members. */
+    private static final int MORE_THAN_ARITHMETIC =
+            TWO_NODE | LAST_MAN_STANDING | AUTO_TIE_BREAKER | QDEVICE_REGISTERED;
+
+    /** With these, a partition can be quorate without a majority of the configured votes. */
+    private static final int WITHOUT_MAJORITY =
+            TWO_NODE | LAST_MAN_STANDING | ALLOW_DOWNSCALE | AUTO_TIE_BREAKER | QDEVICE_MASTER_WINS;
+
+    /**
+     * What votequorum reports of the local node (spec 40 §13).
+     *
+     * @param flags the protocol's bits
+     * @param quorum the votes that a ring needs
+     * @param highestExpected the highest expected votes of a node in the ring
+     * @param totalVotes the votes of the ring, with those of a QDevice that votes for it
+     * @param deviceVotes the votes of a QDevice, cast or not
+     */
+    public record Report(int flags, int quorum, int highestExpected, int totalVotes, int deviceVotes) {}
+
     /** Copies the map. */
     public VoteRule {
         votes = Map.copyOf(votes);
+    }
+
+    /**
+     * Returns the rule that follows from the engine's report. Both pmxcfs and the simulation get their rules here.
+     *
+     * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring
+     */
+    public static VoteRule of(Report report, ClusterInformation cluster, boolean needsMajority) {
+        VoteRule rule = needsMajority && (report.flags() & MORE_THAN_ARITHMETIC) == 0
+                ? majority(report.quorum(), cluster)
+                : ofRing(cluster);
+        return rule.counted(new Count(
+                report.highestExpected(),
+                report.totalVotes(),
+                report.deviceVotes(),
+                (report.flags() & WITHOUT_MAJORITY) == 0));
     }
 
     /** The ring's quorum decides alone, as in the original. */
@@ -50,7 +93,7 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
      *
      * @param needed votes for a majority
      */
-    public static VoteRule majority(int needed, ClusterInformation cluster) {
+    static VoteRule majority(int needed, ClusterInformation cluster) {
         return new VoteRule(
                 needed,
                 cluster.nodes().stream()
@@ -59,7 +102,7 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
                 Count.UNKNOWN);
     }
 
-    public VoteRule counted(Count next) {
+    VoteRule counted(Count next) {
         return new VoteRule(needed, votes, next);
     }
 

@@ -1,38 +1,26 @@
 package org.quorate.pmxcfs.cluster;
 
-import java.util.Set;
 import org.quorate.client.VoteInfo;
 import org.quorate.clusterfs.node.VoteRule;
 import org.quorate.clusterfs.status.ClusterInformation;
 
-/** What the cluster engine's count of votes means for writing. */
+/** Passes the client's view of the engine's votes to {@link VoteRule#of}. */
 final class EngineVotes {
-    /** With these, what is quorate is more than arithmetic of the members. */
-    private static final Set<VoteInfo.Flag> MORE_THAN_ARITHMETIC = Set.of(
-            VoteInfo.Flag.TWO_NODE,
-            VoteInfo.Flag.LAST_MAN_STANDING,
-            VoteInfo.Flag.AUTO_TIE_BREAKER,
-            VoteInfo.Flag.DEVICE_REGISTERED);
-
-    /** With these, a partition can be quorate without a majority of the configured votes. */
-    private static final Set<VoteInfo.Flag> WITHOUT_MAJORITY = Set.of(
-            VoteInfo.Flag.TWO_NODE,
-            VoteInfo.Flag.LAST_MAN_STANDING,
-            VoteInfo.Flag.ALLOW_DOWNSCALE,
-            VoteInfo.Flag.AUTO_TIE_BREAKER,
-            VoteInfo.Flag.DEVICE_MASTER_WINS);
-
     private EngineVotes() {}
 
     /** @param needsMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring */
     static VoteRule rule(VoteInfo info, ClusterInformation cluster, boolean needsMajority) {
-        VoteRule rule = needsMajority && info.flags().stream().noneMatch(MORE_THAN_ARITHMETIC::contains)
-                ? VoteRule.majority(info.quorum(), cluster)
-                : VoteRule.ofRing(cluster);
-        return rule.counted(new VoteRule.Count(
-                info.highestExpected(),
-                info.totalVotes(),
-                info.deviceVotes(),
-                info.flags().stream().noneMatch(WITHOUT_MAJORITY::contains)));
+        int flags = 0;
+        int bit = 1;
+        // The flags are declared in the order of the protocol's bits.
+        for (VoteInfo.Flag flag : VoteInfo.Flag.values()) {
+            flags |= info.flags().contains(flag) ? bit : 0;
+            bit <<= 1;
+        }
+        return VoteRule.of(
+                new VoteRule.Report(
+                        flags, info.quorum(), info.highestExpected(), info.totalVotes(), info.deviceVotes()),
+                cluster,
+                needsMajority);
     }
 }

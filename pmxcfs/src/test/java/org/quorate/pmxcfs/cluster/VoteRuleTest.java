@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.client.VoteInfo;
 import org.quorate.clusterfs.commit.Authority;
 import org.quorate.clusterfs.message.ProcessId;
@@ -50,6 +52,25 @@ class VoteRuleTest {
         assertThat(EngineVotes.rule(info(VoteInfo.Flag.DEVICE_REGISTERED), CLUSTER, true)
                         .holdsWith(members(3)))
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TWO_NODE, 0, false",
+        "QUORATE, 3, true",
+        "WAIT_FOR_ALL, 3, true",
+        "LAST_MAN_STANDING, 0, false",
+        "AUTO_TIE_BREAKER, 0, false",
+        "ALLOW_DOWNSCALE, 3, false",
+        "DEVICE_REGISTERED, 0, true",
+        "DEVICE_ALIVE, 3, true",
+        "DEVICE_CAST_VOTE, 3, true",
+        "DEVICE_MASTER_WINS, 3, false"
+    })
+    void eachFlagHasItsMeaning(VoteInfo.Flag flag, int needed, boolean needsMajority) {
+        VoteRule rule = EngineVotes.rule(info(flag), CLUSTER, true);
+        assertThat(rule.needed()).isEqualTo(needed);
+        assertThat(rule.count().needsMajority()).isEqualTo(needsMajority);
     }
 
     private static VoteRule counted(int expected, int present, int device, VoteInfo.Flag... flags) {

@@ -52,11 +52,7 @@ public final class FileSystemProcess {
     private static final long RETRY_NANOS = 5 * MILLI;
     private static final long LEAVE_NANOS = 2 * SECOND;
     private static final long VOTES_EVERY_NANOS = 10 * SECOND;
-    private static final int WITHOUT_MAJORITY = VotequorumInfo.TWO_NODE
-            | VotequorumInfo.LAST_MAN_STANDING
-            | VotequorumInfo.ALLOW_DOWNSCALE
-            | VotequorumInfo.AUTO_TIE_BREAKER
-            | VotequorumInfo.QDEVICE_MASTER_WINS;
+    /** For {@link MajorityWrites} only, which must not ask the rule that it checks when a majority is needed. */
     private static final int MORE_THAN_ARITHMETIC = VotequorumInfo.TWO_NODE
             | VotequorumInfo.LAST_MAN_STANDING
             | VotequorumInfo.AUTO_TIE_BREAKER
@@ -337,15 +333,15 @@ public final class FileSystemProcess {
         }
         VotequorumInfo votes = node.node().quorumStatus().votes();
         isArithmetic = votes != null && (votes.flags() & MORE_THAN_ARITHMETIC) == 0;
-        VoteRule rule = votes != null && needsMajority()
-                ? VoteRule.majority(votes.quorum(), information())
-                : VoteRule.ofRing(information());
-        writing.quorumChanged(heardRing, heardQuorate, votes == null ? rule : rule.counted(count(votes)));
+        VoteRule rule = votes == null
+                ? VoteRule.ofRing(information())
+                : VoteRule.of(report(votes), information(), machine.all().needMajority());
+        writing.quorumChanged(heardRing, heardQuorate, rule);
     }
 
-    private static VoteRule.Count count(VotequorumInfo votes) {
-        return new VoteRule.Count(
-                votes.highestExpected(), votes.totalVotes(), votes.qdeviceVotes(), !votes.has(WITHOUT_MAJORITY));
+    private static VoteRule.Report report(VotequorumInfo votes) {
+        return new VoteRule.Report(
+                votes.flags(), votes.quorum(), votes.highestExpected(), votes.totalVotes(), votes.qdeviceVotes());
     }
 
     /** The cluster as the map of its configuration has it. */
