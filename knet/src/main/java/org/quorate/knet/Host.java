@@ -14,7 +14,7 @@ final class Host {
     final @Nullable Link[] links = new @Nullable Link[LinkParameters.MAX_LINKS];
     final SenderState sender = new SenderState();
     final Absence absence = new Absence();
-    final Lease lease = new Lease();
+    final Lease lease;
 
     /** Links data is sent on now, set by {@link LinkSelection}. */
     final Link[] active = new Link[LinkParameters.MAX_LINKS];
@@ -32,9 +32,10 @@ final class Host {
     boolean reportedReachable;
     final boolean[] reportedUp = new boolean[LinkParameters.MAX_LINKS];
 
-    Host(int id, boolean self) {
+    Host(int id, boolean self, Lease lease) {
         this.id = id;
         this.self = self;
+        this.lease = lease;
         this.reachable = self;
         this.reportedReachable = self;
     }

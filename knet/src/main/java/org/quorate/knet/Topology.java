@@ -119,7 +119,7 @@ final class Topology {
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the local node has no address"));
-        Host self = new Host(localNodeId, true);
+        Host self = new Host(localNodeId, true, new Lease());
         Link link = new Link(self, LOOPBACK_LINK, true, address, address, 0, crypto.sizes());
         link.enabled = true;
         link.connected = true;
@@ -150,7 +150,7 @@ final class Topology {
         }
         Host host = hosts.find(member.nodeId());
         if (host == null) {
-            host = new Host(member.nodeId(), false);
+            host = new Host(member.nodeId(), false, leaseOf(member.nodeId()));
             hosts.add(host);
             knet(Level.DEBUG, "host: Host %d has new switching policy: %d", host.id, policyNumber(mode));
         }
@@ -159,6 +159,16 @@ final class Topology {
             link = add(host, number, source, peer, parameters.portWith(host.id));
         }
         adjust(link, parameters);
+    }
+
+    /** A reload that replaces all links of a member removes its host and adds it again. The leases are with the process, so they stay. */
+    private Lease leaseOf(int nodeId) {
+        for (Host host : removed) {
+            if (host.id == nodeId) {
+                return host.lease;
+            }
+        }
+        return new Lease();
     }
 
     private static int policyNumber(LinkMode mode) {

@@ -38,6 +38,11 @@ final class SimulatedHost implements HostEnvironment {
         files.replaceAll((path, content) -> path.equals(ClusterPlan.PATH) ? encrypted(content) : key);
     }
 
+    /** Replaces the configuration file, which the node reads when it starts or reloads. */
+    void writeConfiguration(String text) {
+        files.put(ClusterPlan.PATH, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     private static byte[] encrypted(byte[] configuration) {
         return new String(configuration, StandardCharsets.UTF_8)
                 .replace("crypto_cipher: none", "crypto_cipher: aes256")

@@ -87,6 +87,11 @@ class QuorumLeaseTest {
             await(() -> cluster.nowNanos() >= end);
         }
 
+        void reload(String file) {
+            cluster.nodes().forEach(node -> node.host().writeConfiguration(file));
+            cluster.node(1).reload();
+        }
+
         /** Changes the key in the running node, as a reload of a changed file does. */
         void setSilence(int id, int millis) {
             SimulatedNode node = cluster.node(id);
@@ -94,6 +99,15 @@ class QuorumLeaseTest {
             assertThat(node.node().configuration().knet().detection().silenceMs())
                     .isEqualTo(millis);
         }
+    }
+
+    /** Leaves a cluster of two links with link 0, and then replaces that by link 1 in a single reload. */
+    private static void replaceTheOnlyLink(ClusterPlan plan, Ring ring) {
+        ring.reload(plan.corosyncConf().replace("ring1_addr", "# ring1_addr"));
+        ring.run(3000);
+        ring.reload(plan.corosyncConf().replace("ring0_addr", "# ring0_addr"));
+        ring.await(() -> ring.cluster.nodes().stream()
+                .allMatch(node -> node.configuration().knet().links().getFirst().link() == 1));
     }
 
     private static void repeat(ClusterPlan plan, Consumer<Ring> story) {
@@ -217,6 +231,29 @@ class QuorumLeaseTest {
             ring.run(300);
             ring.cut(paths("mute", 3));
             assertThat(ring.awaitQuorumOf(2, 2)).isLessThan(TIMEOUTS_MS);
+            assertThat(ring.losers).containsOnly(3);
+        });
+    }
+
+    @Test
+    void aReloadThatReplacesAllLinksCostsNobodyQuorum() {
+        ClusterPlan plan = ClusterPlan.ofNodes(3).links(2).totem(LEASE);
+        repeat(plan, ring -> {
+            replaceTheOnlyLink(plan, ring);
+            ring.run(10_000);
+            assertThat(ring.losers).isEmpty();
+        });
+    }
+
+    @Test
+    void leasesOutlastAReloadThatReplacesAllLinks() {
+        ClusterPlan plan = ClusterPlan.ofNodes(3).links(2).totem(LEASE);
+        repeat(plan, ring -> {
+            ring.cut((from, _, link) -> from == 3 && link == 1);
+            replaceTheOnlyLink(plan, ring);
+            ring.run(FAILOVER_MS);
+            assertThat(ring.view(3).quorate()).isFalse();
+            ring.awaitQuorumOf(2, 1);
             assertThat(ring.losers).containsOnly(3);
         });
     }
