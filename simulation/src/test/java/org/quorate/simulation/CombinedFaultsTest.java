@@ -181,6 +181,34 @@ class CombinedFaultsTest {
                 .allMatch(Verdict::isQuorate);
     }
 
+    /** The cuts cover both rounds of the commit token. Five nodes have a token timeout of 4950 ms. */
+    @Test
+    void aCutWhileTheNewRingIsCommittedCostsLessThanATokenTimeout() {
+        for (long micros = 0; micros <= 900; micros += 150) {
+            Ring ring = new Ring(ClusterPlan.ofNodes(5));
+            ring.cluster.node(5).crashProcessAndWatcher();
+            ring.cluster.runFor(2500);
+            ring.cluster.node(5).sendLastExitNotice();
+            ring.cluster.runForNanos(micros * 1000);
+            ring.cut((from, _, _) -> from == 2);
+            assertThat(ring.overlapMs(2)).as("cut after %d µs", micros).isLessThan(4950);
+        }
+    }
+
+    @ParameterizedTest(name = "fast_failover: {0}")
+    @ValueSource(strings = {"no", "yes"})
+    void aNoticeThatCostsQuorumMakesWaitForAllWaitForTheAbsentNode(String fastFailover) {
+        Ring ring = new Ring(
+                ClusterPlan.ofNodes(3).totem("fast_failover: " + fastFailover).quorum("wait_for_all: 1"));
+        ring.cluster.node(3).shutDown();
+        ring.settle(5000);
+        ring.cluster.node(2).crashProcess();
+        ring.cluster.runFor(1500);
+        ring.cluster.node(2).start();
+        ring.cluster.runFor(30_000);
+        assertThat(ring.cluster.node(1).node().quorumStatus().quorate()).isEqualTo(fastFailover.equals("no"));
+    }
+
     @Test
     void theLeaveMessageOfAnEarlierProcessEndsNoLease() {
         Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: 6000"));
@@ -238,6 +266,23 @@ class CombinedFaultsTest {
         assertThat(ring.cluster.node(1).node().services().gate().isInSync()).isTrue();
         ring.cluster.runFor(3000);
         assertThat(ring.cluster.node(1).node().services().gate().isInSync()).isFalse();
+    }
+
+    @Test
+    void aMemberThatFailsWhileTheRingIsHeldUpCostsQuorumForAWhile() {
+        Ring ring = new Ring(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
+        ring.cluster.node(5).shutDown();
+        ring.cluster.node(4).shutDown();
+        ring.settle(10_000);
+        ring.cluster.node(4).start();
+        ring.cluster.runFor(3000);
+        ring.cluster.node(3).crash();
+        ring.cluster.runFor(15_000);
+        assertThat(ring.verdicts)
+                .filteredOn(verdict -> verdict.nodeId() == 1)
+                .extracting(Verdict::isQuorate)
+                .startsWith(false)
+                .endsWith(true);
     }
 
     @ParameterizedTest
