@@ -46,6 +46,21 @@ final class Connectivity {
                 .orElse(null);
     }
 
+    /** Whether datagrams of any other node reach this one. */
+    static boolean canReceive(SimulatedNode node) {
+        SimulatedCluster cluster = node.cluster();
+        for (SimulatedNode from : cluster.nodes()) {
+            for (LinkParameters link : from.configuration().knet().links()) {
+                if (!from.equals(node)
+                        && !cluster.path(from.nodeId(), node.nodeId(), link.link())
+                                .cut()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private static boolean isOnlyVictim(SimulatedCluster cluster, SimulatedNode victim) {
         boolean isMute = true;
         boolean isDeaf = true;

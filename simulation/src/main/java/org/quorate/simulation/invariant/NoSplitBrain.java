@@ -1,16 +1,19 @@
 package org.quorate.simulation.invariant;
 
+import static org.quorate.config.key.QuorumKeys.DEVICE_SYNC_TIMEOUT_MS;
 import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
 import static org.quorate.config.key.TotemKeys.HOLD_MS;
 import static org.quorate.config.key.TotemKeys.JOIN_MS;
 import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.quorate.base.RingId;
 import org.quorate.config.TotemParameters;
+import org.quorate.config.key.KeyValues;
 import org.quorate.engine.NodeEvent;
 import org.quorate.services.Services;
 import org.quorate.services.votequorum.VotequorumInfo;
@@ -25,9 +28,11 @@ import org.quorate.simulation.SimulatedNode;
  *   <li>If all nodes have {@code silence_timeout} and the later ring has a majority by the votes of its nodes, no node is ever stale.
  *   <li>If one node is cut off in either direction or in both, and nothing else is wrong, it is stale for at most the {@code hold} time of an
  *       idle token and one {@code join} period. That is how far the token timeouts of two nodes can be apart, and it is what corosync does ({@code OneWayFaultsTest} of the
- *       module {@code interop}).
- *   <li>After any other faults it is stale for at most {@code token} and twice {@code consensus} from when they stop changing and the last link has come up: corosync's
- *       time to miss the token, to fail at one formation and to form a ring. While datagrams get lost corosync has no bound.
+ *       module {@code interop}). Only a node with corosync's timing that cannot send on young links also waits for a commit token, as corosync does.
+ *   <li>After any other faults it is stale for at most {@code token} and twice {@code consensus} from when they stop changing: corosync's
+ *       time to miss the token, to fail at one formation and to form a ring. While datagrams get lost corosync has no bound. A link that comes up
+ *       for the first time since the last fault is a change, too; one that flaps is not.
+ *   <li>A node whose new ring waits for the quorum device has the device's {@code sync_timeout} on top of that.
  * </ul>
  *
  * <p>A stopped process reports nothing, so it is not stale before it continues. The options that give up a single quorum are those of {@link
@@ -38,6 +43,11 @@ final class NoSplitBrain extends Invariant {
 
     /** The lease tolerates clock rates that differ by 6 %. */
     private static final int MOST_DRIFT_PPM = 30_000;
+
+    /** A link starts with ten times its timeout, and the factor falls by one each second. */
+    private static final long YOUNG_LINK_NANOS = 9_000 * NANOS_PER_MS;
+
+    private record Link(int nodeId, int peerId, int number) {}
 
     /** What a quorate node reports, and since when. */
     private static final class Report {
@@ -66,13 +76,16 @@ final class NoSplitBrain extends Invariant {
     private final Map<Processor, Report> reports = new LinkedHashMap<>();
     private boolean hasConflict;
 
+    /** When each link last came up. */
+    private final Map<Link, Long> linkUpNanos = new HashMap<>();
+
     /** After a repair the links come up one by one, and each can make a formation fail. So the network is steady only from the last. */
-    private long lastLinkUpNanos;
+    private long lastLinkBackNanos;
 
     @Override
     void onEvent(Processor process, NodeEvent event) {
         if (event instanceof NodeEvent.LinkChanged link && link.up()) {
-            lastLinkUpNanos = process.node().cluster().nowNanos();
+            onLinkUp(process.node().cluster(), new Link(process.nodeId(), link.nodeId(), link.link()));
         }
         if (!(event instanceof NodeEvent.QuorumChanged changed)) {
             return;
@@ -86,6 +99,14 @@ final class NoSplitBrain extends Invariant {
             onTime();
         } else {
             reports.remove(process);
+        }
+    }
+
+    /** Each link counts once after a fault, or a bug that makes a link flap would excuse itself for ever. */
+    private void onLinkUp(SimulatedCluster cluster, Link link) {
+        Long before = linkUpNanos.put(link, cluster.nowNanos());
+        if (before == null || before <= cluster.lastFaultNanos()) {
+            lastLinkBackNanos = cluster.nowNanos();
         }
     }
 
@@ -131,26 +152,31 @@ final class NoSplitBrain extends Invariant {
         }
         TotemParameters totem = node.configuration().totem();
         long staleMs = (now - old.staleNanos) / NANOS_PER_MS;
-        long steadyMs = Math.min(staleMs, (now - Math.max(cluster.lastFaultNanos(), lastLinkUpNanos)) / NANOS_PER_MS);
-        if (isWaitingForDevice(node)) {
-            return;
-        }
-        if (staleMs > mostAfterOneCutMs(node) + driftMs(cluster, totem)
+        long steadyMs = Math.min(staleMs, (now - Math.max(cluster.lastFaultNanos(), lastLinkBackNanos)) / NANOS_PER_MS);
+        long slackMs = driftMs(cluster, totem) + deviceWaitMs(node);
+        if (staleMs > mostAfterOneCutMs(node) + slackMs
                 && old.members.size() == cluster.nodes().size()
                 && node.equals(Connectivity.onlyVictim(cluster, old.sinceNanos))) {
             report(old, later, "for " + staleMs + " ms after it alone was cut off");
-        } else if (steadyMs > totem.get(TOKEN_MS) + 2L * totem.get(CONSENSUS_MS) + driftMs(cluster, totem)
+        } else if (steadyMs > totem.get(TOKEN_MS) + 2L * totem.get(CONSENSUS_MS) + slackMs
                 && Connectivity.isSteady(cluster)) {
             report(old, later, "for " + steadyMs + " ms in a steady network");
         }
     }
 
-    /** With corosync's timing, a node that cannot send on links that are a few seconds old also waits for a commit token. */
-    private static long mostAfterOneCutMs(SimulatedNode node) {
+    private long mostAfterOneCutMs(SimulatedNode node) {
         TotemParameters totem = node.configuration().totem();
-        long commitMs =
-                node.configuration().knet().detection().fastRecovery() ? 0 : totem.get(TOKEN_MS) + totem.get(JOIN_MS);
+        long commitMs = waitsForCommitToken(node) ? totem.get(TOKEN_MS) + totem.get(JOIN_MS) : 0;
         return totem.get(HOLD_MS) + totem.get(JOIN_MS) + commitMs;
+    }
+
+    /** With corosync's timing a young link stays up beyond the token timeout, so a node that cannot send hears the others' joins and agrees. */
+    private boolean waitsForCommitToken(SimulatedNode node) {
+        long youngFromNanos = node.cluster().lastFaultNanos() - YOUNG_LINK_NANOS;
+        return !node.configuration().knet().detection().fastRecovery()
+                && Connectivity.canReceive(node)
+                && linkUpNanos.entrySet().stream()
+                        .anyMatch(up -> up.getKey().nodeId() == node.nodeId() && up.getValue() > youngFromNanos);
     }
 
     private void report(Report old, Report later, String how) {
@@ -179,9 +205,10 @@ final class NoSplitBrain extends Invariant {
     }
 
     /** As with corosync, the verdict on a new ring waits for the quorum device, for at most its {@code sync_timeout} (docs/qdevice.md). */
-    private static boolean isWaitingForDevice(SimulatedNode node) {
+    private static long deviceWaitMs(SimulatedNode node) {
         Services services = node.node().services();
-        return info(node).qdeviceVotes() > 0 && services.gate().isInSync();
+        boolean isWaiting = info(node).qdeviceVotes() > 0 && services.gate().isInSync();
+        return isWaiting ? KeyValues.of(node.cmap()).number(DEVICE_SYNC_TIMEOUT_MS) : 0;
     }
 
     private static VotequorumInfo info(SimulatedNode node) {
