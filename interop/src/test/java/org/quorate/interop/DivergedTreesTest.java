@@ -134,6 +134,9 @@ class DivergedTreesTest extends InteropTest {
         List<String> fewer = writeFiles(one, "fewer", 1);
         List<String> more = writeFiles(three, "more", 5);
 
+        // Node 2 comes last. If it met one side first, the two would be a majority, whose tree wins whatever its size.
+        partition(List.of(List.of(1, 3), List.of(2)));
+        await("node 1 to have the other side's tree", () -> holds(one.path(more.getLast()), more.getLast()));
         heal();
 
         assertOnAllNodes(more, fewer);
