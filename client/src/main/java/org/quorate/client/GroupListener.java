@@ -18,6 +18,12 @@ public interface GroupListener {
     default void onRing(RingChange ring) {}
 
     /**
+     * No further event is known to be waiting. A listener that collects messages, to handle them together, handles them here. The call does not
+     * come for as long as events arrive faster than they are read, so such a listener needs a limit of its own.
+     */
+    default void onCaughtUp() {}
+
+    /**
      * The connection to the node is lost, and the membership with it: messages in between are missed. If the reconnect policy
      * allows, the group is joined again, which shows as {@link #onChange}; otherwise the group is over. After a
      * {@link ListenerFailedException}, and if this call itself throws, it is over whatever the policy.

@@ -124,6 +124,11 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         return event.length;
     }
 
+    @Override
+    public boolean hasEvent() {
+        return !events.isEmpty();
+    }
+
     @SuppressWarnings("NonAtomicVolatileUpdate") // by the one reader
     private void took(byte[] event) {
         eventsRead++;

@@ -123,6 +123,11 @@ public final class LibqbEndpoint implements Endpoint {
         }
 
         @Override
+        public boolean hasEvent() {
+            return client.hasEvent();
+        }
+
+        @Override
         public void abandon() {
             client.abandon();
         }

@@ -30,6 +30,11 @@ public interface ServiceConnection extends AutoCloseable {
      */
     int nextEvent(byte[] buffer);
 
+    /** Returns true only if an event is waiting for {@link #nextEvent}. It may miss one. */
+    default boolean hasEvent() {
+        return false;
+    }
+
     /** Ends waiting for events, from any thread. What is left to do is {@link #close}. */
     void abandon();
 

@@ -122,6 +122,11 @@ final class GroupSession implements Group, ServiceListener {
         }
     }
 
+    @Override
+    public void caughtUp() {
+        tell(listener::onCaughtUp);
+    }
+
     private void onMessage(byte[] buffer, int length) {
         int bytes = CpgData.Deliver.payloadLength(buffer, 0, length);
         if (bytes < 0) {

@@ -22,6 +22,9 @@ interface ServiceListener {
     /** An event. The buffer is the session's. */
     void event(int id, byte[] buffer, int length);
 
+    /** No further event is known to be waiting. */
+    default void caughtUp() {}
+
     /** The connection is gone. */
     void lost(ClusterException cause);
 }

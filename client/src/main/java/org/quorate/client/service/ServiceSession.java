@@ -156,6 +156,9 @@ final class ServiceSession implements AutoCloseable {
             }
             try {
                 listener.event(MessageHeader.id(buffer, 0), buffer, length);
+                if (!current.hasEvent()) {
+                    listener.caughtUp();
+                }
             } catch (RuntimeException | Error e) {
                 return failed(e);
             }

@@ -19,6 +19,11 @@ interface ClientChannel extends AutoCloseable {
     /** Becomes readable when there is an event. */
     int eventDescriptor();
 
+    /** Returns true only if an event is waiting; a transport that would need a system call to know returns false. */
+    default boolean hasEvent() {
+        return false;
+    }
+
     /** Takes an event that is there; {@code -EAGAIN} if none is. */
     int event(byte[] buffer);
 

@@ -235,6 +235,16 @@ public final class IpcClient implements AutoCloseable {
         }
     }
 
+    /** Returns true only if an event is waiting for {@link #nextEvent}. It makes no system call, and so may miss one. */
+    public boolean hasEvent() {
+        try {
+            return !closed && channel.hasEvent();
+        } catch (InternalError filesAreGone) {
+            // The next call of nextEvent reports that.
+            return false;
+        }
+    }
+
     /** Ends the connection without giving anything back: whoever waits in {@link #nextEvent} is told that the server is gone. Any thread. */
     public void abandon() {
         setup.shutdown();

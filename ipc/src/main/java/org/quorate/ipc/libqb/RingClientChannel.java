@@ -94,6 +94,11 @@ final class RingClientChannel implements ClientChannel {
     }
 
     @Override
+    public boolean hasEvent() {
+        return events.available() > 0;
+    }
+
+    @Override
     public int event(byte[] buffer) {
         int length = events.read(buffer);
         if (length >= 0) {
