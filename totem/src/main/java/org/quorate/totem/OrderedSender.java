@@ -22,6 +22,9 @@ public interface OrderedSender {
      */
     default void excludeFromLinger() {}
 
+    /** Tells what the local file system does, so that the token can wait a moment for its next message. It affects timing only. */
+    default void onCommitStep(CommitStep step) {}
+
     /** Whether a message of this many bytes would be taken now: the gate for client requests (spec 30 §1.8). */
     boolean hasRoomFor(int bytes);
 

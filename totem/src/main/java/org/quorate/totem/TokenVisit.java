@@ -5,6 +5,7 @@ import static org.quorate.config.key.TotemKeys.CANCEL_TOKEN_HOLD_ON_RETRANSMIT;
 import static org.quorate.config.key.TotemKeys.FAIL_RECV_CONST;
 import static org.quorate.config.key.TotemKeys.MISS_COUNT_CONST;
 import static org.quorate.config.key.TotemKeys.SEQNO_UNCHANGED_CONST;
+import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
 
 import java.util.ArrayDeque;
@@ -39,6 +40,7 @@ final class TokenVisit {
     private final Kin kin;
     private final WindowGrowth growth;
     private final Lingering lingering;
+    private final TokenDelay delay;
 
     /** The token while this member lingers: copies that come meanwhile are decoded over the one that was handed in. */
     private final OrfToken kept = new OrfToken();
@@ -81,6 +83,12 @@ final class TokenVisit {
         this.kin = kin;
         this.growth = new WindowGrowth(ring);
         this.lingering = new Lingering(ring, clock, this::goOn);
+        this.delay = new TokenDelay(clock, token -> {
+            // The ring may have broken meanwhile. The token is then lost, as it could be on its way.
+            if (!ring.left && ring.state == TotemState.OPERATIONAL) {
+                visit(token, clock.nowNanos());
+            }
+        });
         this.watch = watch;
         this.losses = losses;
         this.retransmitLines = retransmitLines;
@@ -101,6 +109,18 @@ final class TokenVisit {
 
     /** A decoded token; it is changed and kept. */
     void onToken(OrfToken token, long nowNanos) {
+        if (!delay.delays(token, mayDelay())) {
+            visit(token, nowNanos);
+        }
+    }
+
+    private boolean mayDelay() {
+        return ring.state == TotemState.OPERATIONAL
+                && isQuiet()
+                && TokenDelay.fits(ring.members.size(), ring.parameters.get(TOKEN_MS));
+    }
+
+    private void visit(OrfToken token, long nowNanos) {
         noteIdleness(token);
         if (!ring.isMyRing(token.ringRep, token.ringSeq)) {
             timers.heartbeat(forward);
@@ -148,6 +168,11 @@ final class TokenVisit {
     /** A client has a message for this visit or the next. */
     void onMessage() {
         lingering.onMessage();
+        delay.onMessage();
+    }
+
+    void onCommitStep(CommitStep step) {
+        delay.onStep(step);
     }
 
     void excludeFromLinger() {
@@ -161,11 +186,12 @@ final class TokenVisit {
     }
 
     private boolean mayLinger() {
-        return kin.isWholeRing()
-                && !ring.waitingTransAck
-                && !losses.isLossy()
-                && !queues.hasNext()
-                && Integer.compareUnsigned(growth.used(), places) < 0;
+        return isQuiet() && Integer.compareUnsigned(growth.used(), places) < 0;
+    }
+
+    /** Returns whether the token may stay here a moment: all members are Quorate nodes, and nothing urgent is known. */
+    private boolean isQuiet() {
+        return kin.isWholeRing() && !ring.waitingTransAck && !losses.isLossy() && !queues.hasNext();
     }
 
     private void linger() {

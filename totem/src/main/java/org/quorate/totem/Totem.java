@@ -287,6 +287,11 @@ public final class Totem implements OrderedSender {
         visit.excludeFromLinger();
     }
 
+    @Override
+    public void onCommitStep(CommitStep step) {
+        visit.onCommitStep(step);
+    }
+
     /** For the replay of recordings of layout 3 only: any message may linger, and packets that follow the token are delivered at once. */
     public void deliverAheadAsInLayout3() {
         visit.deliverAheadAsInLayout3();

@@ -199,6 +199,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         byte[] header = connection.messageHeader;
         GroupMessage.putWhole(header, group, connection.pid, new MessageSource(localNodeId, connection.number), length);
         boolean sent = channel.trySend(ServiceId.CPG, GroupMessage.WHOLE_FUNCTION, header, payload, offset, length);
+        if (sent && group.isPmxcfsDatabase()) {
+            DatabaseMessages.queued(payload, offset, length).ifPresent(channel::onCommitStep);
+        }
         return afterSending(group, sent);
     }
 
@@ -381,6 +384,11 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
 
     private void deliver(CpgConnection connection, GroupName group, boolean whole, int senderNodeId, byte[] buffer) {
         if (whole) {
+            if (group.isPmxcfsDatabase()) {
+                DatabaseMessages.delivered(
+                                buffer, received.payloadOffset(), received.payloadLength(), senderNodeId == localNodeId)
+                        .ifPresent(channel::onCommitStep);
+            }
             connection.listener.onMessage(
                     group, senderNodeId, received.pid(), buffer, received.payloadOffset(), received.payloadLength());
         } else {

@@ -1,6 +1,7 @@
 package org.quorate.services.framework;
 
 import java.util.ArrayDeque;
+import org.quorate.totem.CommitStep;
 import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
 
@@ -54,6 +55,11 @@ public final class ServiceChannel {
     /** As {@link OrderedSender#excludeFromLinger}, for what {@link #trySend} has taken so far. */
     public void excludeFromLinger() {
         sender.excludeFromLinger();
+    }
+
+    /** As {@link OrderedSender#onCommitStep}. */
+    public void onCommitStep(CommitStep step) {
+        sender.onCommitStep(step);
     }
 
     /** The token has passed: sends what waited, as far as there is room. */

@@ -1,0 +1,36 @@
+package org.quorate.services.cpg;
+
+import java.util.Optional;
+import org.quorate.base.wire.Endian;
+import org.quorate.totem.CommitStep;
+
+/**
+ * Tells the messages of pmxcfs's database group apart by their type (spec 60 §4.1, §4.9). The engine uses that only to time the token, so a
+ * wrong guess costs time and nothing else.
+ */
+final class DatabaseMessages {
+    private static final int CHANGE = 0;
+    private static final int ACK = 0x5102;
+
+    private DatabaseMessages() {}
+
+    /** Returns the step that it is when the local file system sends this message. */
+    static Optional<CommitStep> queued(byte[] payload, int offset, int length) {
+        return switch (type(payload, offset, length)) {
+            case CHANGE -> Optional.of(CommitStep.CHANGE_QUEUED);
+            case ACK -> Optional.of(CommitStep.ACK_QUEUED);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the step that it is when the local file system gets this message. */
+    static Optional<CommitStep> delivered(byte[] payload, int offset, int length, boolean isOwn) {
+        return type(payload, offset, length) == CHANGE
+                ? Optional.of(isOwn ? CommitStep.OWN_CHANGE_DELIVERED : CommitStep.OTHER_CHANGE_DELIVERED)
+                : Optional.empty();
+    }
+
+    private static int type(byte[] payload, int offset, int length) {
+        return length < Short.BYTES ? -1 : Endian.LITTLE.getU16(payload, offset);
+    }
+}

@@ -1,0 +1,13 @@
+package org.quorate.totem;
+
+/** A step of the file system's commit protocol on this node, by which the token is timed (docs/speed.md). */
+public enum CommitStep {
+    /** The message that was queued last is a change. */
+    CHANGE_QUEUED,
+    /** The message that was queued last acknowledges changes. */
+    ACK_QUEUED,
+    /** A change that this node sent has been delivered to its file system. */
+    OWN_CHANGE_DELIVERED,
+    /** Another node's change has been delivered to this node's file system. */
+    OTHER_CHANGE_DELIVERED
+}

@@ -1,0 +1,147 @@
+package org.quorate.totem;
+
+import java.util.function.Consumer;
+import org.quorate.base.time.Timer;
+import org.quorate.base.time.Timers;
+import org.quorate.base.wire.Endian;
+import org.quorate.totem.wire.OrfToken;
+
+/**
+ * Lets an arriving token wait a moment for the local file system (docs/speed.md). Its acknowledgement of a change, and the change that follows
+ * a commit, usually come just after the token has left, and would each wait for a rotation.
+ *
+ * <p>The token waits before its visit begins. So the protocol cannot tell the wait from a slower network, and every guarantee holds as it does
+ * there.
+ */
+final class TokenDelay {
+    /** A token waits at most this long. */
+    private static final long ACK_NANOS = 1_000_000;
+
+    /** The wait for a writer's next change is shorter, because that change may never come. */
+    private static final long CHANGE_NANOS = 500_000;
+
+    /** The waits at all members together may take this many ns for each ms of the token timeout: a tenth of it. */
+    private static final long NANOS_PER_TIMEOUT_MS = 100_000;
+
+    private final Timers timers;
+    private final Timer timer;
+    private final Consumer<OrfToken> visit;
+    private final OrfToken token = new OrfToken();
+    private final byte[] tokenBytes = new byte[OrfToken.MAX_BYTES];
+    private boolean isWaiting;
+    private long arrivalNanos;
+
+    /** Whether a change was delivered that the file system has not acknowledged. */
+    private boolean isAckDue;
+
+    /** A file system that is stopped, slow or in a mixed group is waited for once, and then not until it has acknowledged again. */
+    private boolean isAcknowledging;
+
+    // These count what has happened since the last visit began.
+    private int ownDelivered;
+    private int othersDelivered;
+    private int queuedChanges;
+    private int queuedOthers;
+
+    /** How many changes this node's callers had under way when the token arrived. */
+    private int writers;
+
+    /** The same of the arrival before. Two writers that take turns show as two only at every other arrival. */
+    private int writersBefore;
+
+    /** @param visit begins the visit of a token that has waited */
+    TokenDelay(Timers timers, Consumer<OrfToken> visit) {
+        this.timers = timers;
+        this.visit = visit;
+        this.timer = timers.create("token waits for the file system", this::visitOrWait);
+    }
+
+    /** Returns whether a ring's token timeout leaves room for a wait at every member. */
+    static boolean fits(int members, long tokenMs) {
+        return members * ACK_NANOS <= tokenMs * NANOS_PER_TIMEOUT_MS;
+    }
+
+    /** A message has been queued. */
+    void onMessage() {
+        queuedOthers++;
+        if (isWaiting) {
+            // The timer runs after this input, when the kind of the message is known.
+            timer.start(0);
+        }
+    }
+
+    void onStep(CommitStep step) {
+        switch (step) {
+            case CHANGE_QUEUED -> {
+                queuedOthers--;
+                queuedChanges++;
+            }
+            case ACK_QUEUED -> {
+                queuedOthers--;
+                isAckDue = false;
+                isAcknowledging = true;
+            }
+            case OWN_CHANGE_DELIVERED -> {
+                isAckDue = true;
+                ownDelivered++;
+            }
+            case OTHER_CHANGE_DELIVERED -> {
+                isAckDue = true;
+                othersDelivered++;
+            }
+        }
+    }
+
+    /**
+     * A token has arrived; returns whether a copy of it waits. If not, the caller begins the visit. A token that arrives while another waits
+     * overtakes it, as it could in the network.
+     *
+     * @param mayWait whether the state of the ring allows it
+     */
+    boolean delays(OrfToken arrived, boolean mayWait) {
+        if (isWaiting) {
+            return false;
+        }
+        arrivalNanos = timers.nowNanos();
+        writersBefore = writers;
+        writers = ownDelivered + queuedChanges;
+        long left = mayWait ? leftNanos() : 0;
+        if (left <= 0) {
+            resetCounts();
+            return false;
+        }
+        var _ = token.decode(tokenBytes, 0, arrived.encode(tokenBytes, 0), Endian.LITTLE);
+        isWaiting = true;
+        timer.start(left);
+        return true;
+    }
+
+    private long leftNanos() {
+        if (queuedOthers > 0 || !isAcknowledging) {
+            return 0;
+        }
+        boolean isChangeDue =
+                ownDelivered > 0 && othersDelivered == 0 && queuedChanges < Math.max(writers, writersBefore);
+        long limit = isAckDue ? ACK_NANOS : isChangeDue ? CHANGE_NANOS : 0;
+        return arrivalNanos + limit - timers.nowNanos();
+    }
+
+    private void visitOrWait() {
+        long left = leftNanos();
+        if (left > 0) {
+            timer.start(left);
+            return;
+        }
+        isAcknowledging &= !isAckDue || queuedOthers > 0;
+        isWaiting = false;
+        resetCounts();
+        visit.accept(token);
+    }
+
+    private void resetCounts() {
+        ownDelivered = 0;
+        othersDelivered = 0;
+        queuedChanges = 0;
+        queuedOthers = 0;
+    }
+}
