@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -57,6 +58,14 @@ public final class AckTable {
      */
     public long committed(long known) {
         return ofMajority(Ack::confirmed, Math.max(known, receivedByAll()));
+    }
+
+    /** Returns what {@link #committed} will return once a member's acknowledgement is noted. The table stays as it is. */
+    public long committedWith(ProcessId member, Ack ack, long known) {
+        Ack noted = acks.replace(member, ack);
+        long position = committed(known);
+        acks.replace(member, Objects.requireNonNullElse(noted, NOTHING));
+        return position;
     }
 
     private long ofMajority(ToLongFunction<Ack> position, long atLeast) {

@@ -16,6 +16,7 @@ import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.OperationBody;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.replication.Application;
+import org.quorate.clusterfs.replication.Delivered;
 import org.quorate.clusterfs.replication.GroupConnection;
 import org.quorate.clusterfs.replication.Mode;
 import org.quorate.clusterfs.replication.Now;
@@ -343,10 +344,11 @@ public final class ClusterWriting implements Writing {
         }
     }
 
-    public void delivered(Group group, ProcessId sender, byte[] message) {
+    /** Takes messages that have arrived together, in their order. One acknowledgement covers all changes among them. */
+    public void delivered(Group group, List<Delivered> batch) {
         Replication replication = replications.get(group);
         if (replication != null) {
-            event(group, () -> replication.deliver(sender, message, clock.get()));
+            event(group, () -> replication.deliver(batch, clock.get()));
         }
     }
 

@@ -20,8 +20,12 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.StoreException;
 
 /**
- * A member's work within a term: it logs each delivered change, acknowledges it, and applies it when it is committed. All members count the
- * same acknowledgements in the same order, their own included, so they apply a change at the same place in the group's order.
+ * A member's work within a term: it logs each delivered change, acknowledges it, and applies it when it is committed. Members count the same
+ * acknowledgements in the same order, so they apply a change at the same place in the group's order.
+ *
+ * <p>A member whose uncommitted changes are all its own does not wait for its own acknowledgement, since it knows what it has stored. That
+ * lets the acknowledgement travel with its next change. It never gets ahead on another's change, whose caller would lose the result if an
+ * exchange then replaced that member's tree.
  */
 final class Committer {
     private final StateMachine machine;
@@ -50,6 +54,15 @@ final class Committer {
 
     private boolean hasDiverged;
 
+    /** Whether more messages are about to be delivered, whose changes the next acknowledgement should cover. */
+    private boolean areAcksHeld;
+
+    /** The position that the delivered acknowledgements commit. It is the same on all members at one place of the group's order. */
+    private long agreed;
+
+    /** The position of the last change that another member sent, or that was carried into the term. */
+    private long othersEnd;
+
     Committer(StateMachine machine, TreeReplication files, CommitLog log) {
         this.machine = machine;
         this.files = files;
@@ -61,6 +74,8 @@ final class Committer {
         authority = ofTerm;
         acks = new AckTable(machine.members().all(), files.quorum()::isInEveryQuorum);
         committed = log.applied();
+        agreed = committed;
+        othersEnd = log.end();
         sent = new Ack(log.applied(), log.hashAt(log.applied()), log.applied());
         isOpen = false;
         isAckUnderWay = false;
@@ -93,6 +108,8 @@ final class Committer {
             // If the change could not be stored, its caller is told so with the others.
             if (proposal.sender().equals(machine.self())) {
                 callers.put(log.hashAt(log.end()), proposal.message().count());
+            } else {
+                othersEnd = log.end();
             }
         }
         advance();
@@ -106,8 +123,8 @@ final class Committer {
             return;
         }
         acks.put(sender, ack);
-        isConfirming &= acks.receivedByAll() <= committed;
-        committed = acks.committed(committed);
+        isConfirming &= acks.receivedByAll() <= agreed;
+        agreed = acks.committed(agreed);
         advance();
     }
 
@@ -126,11 +143,14 @@ final class Committer {
         }
         if (machine.members().isAlone()) {
             committed = log.end();
+            agreed = committed;
         } else {
             if (isConfirming) {
                 log.confirm(acks.receivedByMajority());
             }
             acknowledge();
+            committed = Math.max(
+                    committed, othersEnd <= agreed ? acks.committedWith(machine.self(), log.ack(), agreed) : agreed);
         }
         if (files.quorum().isQuorate()) {
             updateFork();
@@ -151,10 +171,22 @@ final class Committer {
         }
     }
 
-    private void acknowledge() {
+    void holdAcks() {
+        areAcksHeld = true;
+    }
+
+    void releaseAcks() {
+        areAcksHeld = false;
+    }
+
+    /** Sends an acknowledgement if the others may need one. */
+    void acknowledge() {
+        if (!isOpen || areAcksHeld || machine.members().isAlone()) {
+            return;
+        }
         Ack ack = log.ack();
-        boolean isNews = ack.received() > sent.received()
-                || (ack.confirmed() > sent.confirmed() && ack.confirmed() > log.applied());
+        boolean isNews =
+                ack.received() > sent.received() || (ack.confirmed() > sent.confirmed() && ack.confirmed() > agreed);
         if (isNews && !isAckUnderWay) {
             send(ack);
         }
@@ -202,14 +234,14 @@ final class Committer {
 
     /** Confirming costs a message from each member, so it begins only when a tick finds a change waiting. */
     void tick() throws StoreException {
-        if (committed < log.end()) {
+        if (agreed < log.end()) {
             isConfirming = true;
             advance();
         }
     }
 
-    boolean isHoldingBack() {
-        return log.applied() < committed;
+    boolean isOutOfStep() {
+        return log.applied() != agreed;
     }
 
     List<ProcessId> awaited() {

@@ -56,6 +56,11 @@ interface DeliveryPolicy {
     /** A message has its place in the group's order, and this member is synced. */
     void deliver(HeldMessages.Held message);
 
+    /** The messages up to {@link #endBatch} have arrived together. */
+    default void beginBatch() {}
+
+    default void endBatch() {}
+
     /** Returns whether new messages may be sent, provided that all members are synced. */
     default boolean maySend() {
         return true;
@@ -71,8 +76,8 @@ interface DeliveryPolicy {
         return false;
     }
 
-    /** Returns whether other members may have applied messages that this one holds back, so that their states cannot be compared. */
-    default boolean isHoldingBack() {
+    /** Returns whether this member has applied more or fewer messages than the others, so that their states cannot be compared. */
+    default boolean isOutOfStep() {
         return false;
     }
 

@@ -261,6 +261,14 @@ public final class Replication {
         }
     }
 
+    /** The group delivers several messages at once. Their changes are acknowledged after the last. */
+    public void deliver(List<Delivered> batch, Now time) {
+        machine.policy().beginBatch();
+        batch.forEach(each -> deliver(each.sender(), each.message(), time));
+        machine.policy().endBatch();
+        leaveIfOut();
+    }
+
     private void leaveIfOut() {
         if (machine.mode().isOut() && joined && !leaving) {
             leaving = true;

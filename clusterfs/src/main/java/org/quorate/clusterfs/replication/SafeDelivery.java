@@ -317,6 +317,19 @@ final class SafeDelivery implements DeliveryPolicy {
     }
 
     @Override
+    public void beginBatch() {
+        committer.holdAcks();
+    }
+
+    @Override
+    public void endBatch() {
+        committer.releaseAcks();
+        if (phase == Phase.TERM && !machine.mode().isOut()) {
+            committer.acknowledge();
+        }
+    }
+
+    @Override
     public boolean maySend() {
         return phase == Phase.MIXED || (phase == Phase.TERM && !log.isFull());
     }
@@ -327,8 +340,8 @@ final class SafeDelivery implements DeliveryPolicy {
     }
 
     @Override
-    public boolean isHoldingBack() {
-        return phase == Phase.TERM && committer.isHoldingBack();
+    public boolean isOutOfStep() {
+        return phase == Phase.TERM && committer.isOutOfStep();
     }
 
     @Override

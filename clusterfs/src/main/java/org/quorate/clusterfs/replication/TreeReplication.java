@@ -232,6 +232,12 @@ public final class TreeReplication implements Application {
         if (ownIndex == null || leaderIndex == null) {
             return Delivery.Next.REJOIN;
         }
+        Set<Long> received = updates.stream().map(Entry::inode).collect(Collectors.toSet());
+        if (!received.containsAll(leaderIndex.differingFrom(ownIndex))) {
+            // A member can miss a message when the ring changes (spec 20 §7.6). Nothing is wrong with its tree then.
+            log(Level.CRIT, "an update from the leader is missing - trigger resync");
+            return Delivery.Next.REJOIN;
+        }
         if (!tree.commitUpdates(ownIndex, leaderIndex, updates, group.now().elapsed())) {
             return tree.hasFailedForGood() ? Delivery.Next.STOP : Delivery.Next.REJOIN;
         }

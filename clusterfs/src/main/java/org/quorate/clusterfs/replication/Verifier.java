@@ -96,7 +96,7 @@ final class Verifier {
     }
 
     private void take(ProcessId sender, Verification request, Epoch asked) {
-        Checksum checksum = machine.policy().isHoldingBack() ? null : application.checksum();
+        Checksum checksum = machine.policy().isOutOfStep() ? null : application.checksum();
         own = checksum;
         epoch = asked;
         id = request.id();

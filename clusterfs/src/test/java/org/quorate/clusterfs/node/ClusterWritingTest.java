@@ -12,6 +12,7 @@ import org.quorate.clusterfs.commit.LogStorage;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.replication.Delivered;
 import org.quorate.clusterfs.replication.GroupConnection;
 import org.quorate.clusterfs.replication.Mode;
 import org.quorate.clusterfs.replication.Now;
@@ -91,7 +92,7 @@ class ClusterWritingTest {
 
     private void deliverAll() {
         while (!sent.isEmpty()) {
-            node.delivered(Group.DCDB, SELF, sent.removeFirst());
+            node.delivered(Group.DCDB, List.of(new Delivered(SELF, sent.removeFirst())));
         }
     }
 
@@ -151,7 +152,7 @@ class ClusterWritingTest {
         write();
         List<byte[]> written = List.copyOf(sent);
         node.membersChanged(Group.DCDB, List.of(SELF, OTHER), true);
-        written.forEach(message -> node.delivered(Group.DCDB, SELF, message));
+        written.forEach(message -> node.delivered(Group.DCDB, List.of(new Delivered(SELF, message))));
         assertThat(results).isEmpty();
         node.quorumChanged(RING, false, VoteRule.ofRing(CLUSTER));
 
@@ -183,7 +184,7 @@ class ClusterWritingTest {
     void writesWaitWhileTheNodeIsOutOfTheGroupForAMoment() {
         node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
         joinAlone();
-        node.delivered(Group.DCDB, SELF, new byte[5]);
+        node.delivered(Group.DCDB, List.of(new Delivered(SELF, new byte[5])));
         assertThat(node.mode(Group.DCDB)).isEqualTo(Mode.LEAVE);
         write();
         node.membersChanged(Group.DCDB, List.of(), false);

@@ -11,11 +11,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.OperationBody;
 import org.quorate.clusterfs.node.OrderedGroup.Member;
 import org.quorate.clusterfs.node.OrderedGroup.Node;
 import org.quorate.clusterfs.node.OrderedGroup.Original;
 import org.quorate.clusterfs.node.VoteRule.Count;
+import org.quorate.clusterfs.replication.Mode;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
@@ -76,6 +78,40 @@ class MergeHazardsTest {
                 .map(entry -> entry.name().toString())
                 .filter(name -> !name.startsWith("old"))
                 .toList();
+    }
+
+    @Test
+    void aMemberThatMissesAnUpdateJoinsAgain() throws Exception {
+        Member c = group.member(3);
+        form(true, a, b);
+        write(a, "new");
+        group.form(true, a, c);
+        while (c.writing.mode(Group.DCDB) != Mode.UPDATE) {
+            assertThat(group.deliverNext()).isTrue();
+        }
+
+        group.deliverNextTo(a);
+        group.deliverAll();
+
+        assertThat(c.lines).contains("an update from the leader is missing - trigger resync");
+        assertThat(c.writing.mode(Group.DCDB)).isEqualTo(Mode.LEAVE);
+        assertThat(c.tree.hasFailed()).isFalse();
+    }
+
+    /** Two nodes are a majority, and nothing that a majority shows may be rolled back. */
+    @Test
+    void aForcedTreeThatAMajorityHasAcceptedWinsAgainstALongerOne() {
+        Member c = group.member(3);
+        group.formForced(a);
+        group.formForced(c);
+        write(a, "accepted");
+        write(c, "late1", "late2", "late3");
+        form(true, a, b);
+
+        form(true, a, b, c);
+
+        assertThat(files(c)).containsExactly("accepted");
+        assertThat(c.kept).hasSize(1);
     }
 
     /** The exchange is a sync request, two hellos, two states and then the updates. */

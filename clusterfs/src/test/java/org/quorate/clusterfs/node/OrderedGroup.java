@@ -13,6 +13,7 @@ import org.quorate.clusterfs.commit.LogStorage;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.replication.Delivered;
 import org.quorate.clusterfs.replication.GroupConnection;
 import org.quorate.clusterfs.replication.Now;
 import org.quorate.clusterfs.replication.Replication;
@@ -91,6 +92,8 @@ final class OrderedGroup {
         final List<Long> kept = new ArrayList<>();
 
         private final MemoryLogFile logFile = new MemoryLogFile();
+        private final List<Delivered> batch = new ArrayList<>();
+        private boolean isCollecting;
         ClusterWriting writing;
 
         Member(int node) throws StoreException {
@@ -141,7 +144,22 @@ final class OrderedGroup {
 
         @Override
         void receive(ProcessId sender, byte[] message) {
-            writing.delivered(Group.DCDB, sender, message);
+            batch.add(new Delivered(sender, message));
+            if (!isCollecting) {
+                readBatch();
+            }
+        }
+
+        /** The following messages wait for {@link #readBatch}. */
+        void collectBatch() {
+            isCollecting = true;
+        }
+
+        void readBatch() {
+            List<Delivered> read = List.copyOf(batch);
+            batch.clear();
+            isCollecting = false;
+            writing.delivered(Group.DCDB, read);
         }
 
         @Override

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RingId;
 import org.quorate.clusterfs.node.OrderedGroup.Member;
 import org.quorate.clusterfs.node.OrderedGroup.Node;
+import org.quorate.clusterfs.replication.Settings;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -236,6 +237,63 @@ class SafeDeliveryTest {
 
         assertThat(group.deliverAll()).isEqualTo(100 + 2 * 3);
         assertThat(results).hasSize(100).containsOnly(Result.OK);
+    }
+
+    @Test
+    void oneAcknowledgementCoversABatch() {
+        List.of(a, b, c).forEach(Member::collectBatch);
+        IntStream.range(0, 8).forEach(i -> create(a, "f" + i));
+        group.deliverAll();
+        List.of(a, b, c).forEach(Member::readBatch);
+
+        assertThat(group.deliverAll()).isEqualTo(3);
+        assertThat(results).hasSize(8).containsOnly(Result.OK);
+    }
+
+    @Test
+    void aWriterNeedsTheAcknowledgementsOfAllOthersButNotItsOwn() {
+        create(c, "new");
+        group.deliverNext();
+        group.deliverNext();
+        assertThat(results).isEmpty();
+
+        group.deliverNext();
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(files(a, b)).isEmpty();
+
+        group.deliverAll();
+        assertThat(files(a, b, c)).containsExactly("new");
+    }
+
+    @Test
+    void aWriterThatCommitsFirstStillConfirmsToTheOthers() {
+        c.stop();
+        write(a, "first");
+        tick(1);
+        create(a, "second");
+        group.deliverNext();
+        a.collectBatch();
+        group.deliverAll();
+
+        a.readBatch();
+        assertThat(results).containsExactly(Result.OK, Result.OK);
+        group.deliverAll();
+        assertThat(files(a, b)).containsExactly("first", "second");
+    }
+
+    @Test
+    void aWriterThatIsAheadIsNotTakenForDiverged() {
+        tick((int) Settings.DEFAULT.verifyEvery() - 1);
+        create(c, "new");
+        c.stop();
+        group.deliverNext();
+        group.tick();
+        c.resume();
+        group.deliverAll();
+
+        assertThat(c.lines).last().isEqualTo("skip verification - no checksum saved");
+        assertThat(b.lines).last().isEqualTo("data verification successful");
+        assertThat(files(a, b, c)).containsExactly("new");
     }
 
     // ---- appends

@@ -23,6 +23,7 @@ import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.node.ClusterWriting;
 import org.quorate.clusterfs.node.VoteRule;
+import org.quorate.clusterfs.replication.Delivered;
 import org.quorate.clusterfs.replication.GroupConnection;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
@@ -440,10 +441,10 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     }
 
     @Override
-    public void delivered(GroupMembership membership, ProcessId sender, byte[] message) {
+    public void delivered(GroupMembership membership, List<Delivered> batch) {
         owner.accept(() -> {
             if (current.get(membership.group()) == membership) {
-                writing.delivered(membership.group(), sender, message);
+                writing.delivered(membership.group(), batch);
             }
         });
     }

@@ -1,6 +1,7 @@
 package org.quorate.pmxcfs.cluster;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -18,6 +19,7 @@ import org.quorate.client.RequestRefusedException;
 import org.quorate.client.RingChange;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.replication.Delivered;
 
 /**
  * One stay in one group, from a join to its end. What the engine does not take at once is sent by a thread of its own, in order: the
@@ -32,13 +34,18 @@ final class GroupMembership implements GroupListener {
     /** Far fewer than fill the socket to an engine that is stopped, which would hold the caller up. */
     private static final int MOST_SENT_AT_ONCE = 32;
 
+    /** Messages are handed over together, so that one acknowledgement covers them. A batch ends at these limits, too. */
+    private static final int MOST_IN_BATCH = 64;
+
+    private static final int MOST_BYTES_IN_BATCH = 256 << 10;
+
     /** What happens in the group, told in its order by a thread of the group's own. */
     interface Events {
         void membersChanged(GroupMembership membership, List<ProcessId> members, boolean somebodyJoined);
 
         void ringChanged(GroupMembership membership, RingId ring);
 
-        void delivered(GroupMembership membership, ProcessId sender, byte[] message);
+        void delivered(GroupMembership membership, List<Delivered> batch);
 
         /** It is over. */
         void lost(GroupMembership membership, String reason);
@@ -55,6 +62,11 @@ final class GroupMembership implements GroupListener {
 
     /** Own messages that have not come back. */
     private final AtomicInteger underWay = new AtomicInteger();
+
+    /** The group's thread owns these. */
+    private final List<Delivered> batch = new ArrayList<>();
+
+    private int batchBytes;
 
     GroupMembership(Group group, Events events) {
         this.group = group;
@@ -144,11 +156,31 @@ final class GroupMembership implements GroupListener {
         if (from != null && message.sender().equals(from.self())) {
             underWay.decrementAndGet();
         }
-        events.delivered(this, process(message.sender()), message.content());
+        byte[] content = message.content();
+        batch.add(new Delivered(process(message.sender()), content));
+        batchBytes += content.length;
+        if (batch.size() >= MOST_IN_BATCH || batchBytes >= MOST_BYTES_IN_BATCH) {
+            endBatch();
+        }
+    }
+
+    @Override
+    public void onCaughtUp() {
+        endBatch();
+    }
+
+    private void endBatch() {
+        if (!batch.isEmpty()) {
+            List<Delivered> whole = List.copyOf(batch);
+            batch.clear();
+            batchBytes = 0;
+            events.delivered(this, whole);
+        }
     }
 
     @Override
     public void onChange(GroupChange change) {
+        endBatch();
         events.membersChanged(
                 this,
                 change.members().stream().map(GroupMembership::process).toList(),
@@ -157,12 +189,14 @@ final class GroupMembership implements GroupListener {
 
     @Override
     public void onRing(RingChange change) {
+        endBatch();
         events.ringChanged(this, change.ring());
     }
 
     @Override
     public void onLost(ClusterException cause) {
         outgoing.add(END);
+        endBatch();
         events.lost(this, "cpg_dispatch failed: " + cause.getMessage());
     }
 }

@@ -19,6 +19,7 @@ import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.node.ClusterWriting;
 import org.quorate.clusterfs.node.VoteRule;
+import org.quorate.clusterfs.replication.Delivered;
 import org.quorate.clusterfs.replication.GroupConnection;
 import org.quorate.clusterfs.replication.Mode;
 import org.quorate.clusterfs.replication.Now;
@@ -224,6 +225,23 @@ public final class FileSystemProcess {
     private final class Lane {
         private long lastNanos;
 
+        /** The messages at the end of the lane, if they have not been read yet. */
+        private @Nullable List<Delivered> batch;
+
+        /** A message is usually read together with those that are still waiting. */
+        void addMessage(Delivered message, Consumer<List<Delivered>> reader) {
+            if (batch == null || batch.isEmpty() || random.nextInt(4) == 0) {
+                List<Delivered> next = new ArrayList<>();
+                add(() -> {
+                    List<Delivered> read = List.copyOf(next);
+                    next.clear();
+                    reader.accept(read);
+                });
+                batch = next;
+            }
+            batch.add(message);
+        }
+
         void add(Runnable action) {
             add(action, 0);
         }
@@ -236,6 +254,7 @@ public final class FileSystemProcess {
         private void add(Runnable action, long stallNanos) {
             long at = Math.max(machine.all().nowNanos() + latency() + stallNanos, lastNanos);
             lastNanos = at;
+            batch = null;
             unread++;
             later(at - machine.all().nowNanos(), () -> {
                 unread--;
@@ -544,9 +563,9 @@ public final class FileSystemProcess {
                 quorateDeliveryNanos = machine.all().nowNanos();
                 membership.view.wasQuorate = true;
             }
-            membership.lane.add(() -> {
+            membership.lane.addMessage(new Delivered(sender, message), batch -> {
                 if (current.get(membership.group) == membership) {
-                    writing.delivered(membership.group, sender, message);
+                    writing.delivered(membership.group, batch);
                 }
             });
         }
