@@ -199,11 +199,12 @@ final class Recovery {
      * The representative's commit token came round a second time: all members are in RECOVERY, the token may start. Its retransmit
      * flag is always up, so that counts left over in a real corosync node are reset (spec 20 §5.4, remedy 2).
      */
-    void sendInitialToken(OrfToken token) {
+    void sendInitialToken() {
         ring.originatedOrfToken = true;
         log.debug("Sending initial ORF token");
         setRetransFlag = true;
         firstVisit = false;
+        OrfToken token = new OrfToken();
         token.initialize(ring.ringId, ring.seqOrigin, true);
         outbox.storeToken(token);
         outbox.sendStoredToken();

@@ -137,4 +137,9 @@ final class TotemLog {
         int timeoutMs = p.get(HEARTBEAT_FAILURES_ALLOWED) == 0 ? 0 : heartbeatMs(p);
         return timeoutMs < p.get(TOKEN_MS) ? timeoutMs : 0;
     }
+
+    /** @param reason follows the words "node 3" */
+    void departure(int nodeId, String reason) {
+        notice("A processor failed, forming new configuration: node %s %s.", Integer.toUnsignedString(nodeId), reason);
+    }
 }

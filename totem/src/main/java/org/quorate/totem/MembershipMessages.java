@@ -1,0 +1,273 @@
+package org.quorate.totem;
+
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
+
+import org.quorate.base.time.Timers;
+import org.quorate.totem.wire.CommitToken;
+import org.quorate.totem.wire.MembJoin;
+import org.quorate.totem.wire.MergeDetect;
+
+/** Decides what a message that can change the membership means in the state that the node is in (spec 20 §4.6). */
+final class MembershipMessages {
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    private final RingState ring;
+    private final Timers timers;
+    private final RingTimers ringTimers;
+    private final Membership membership;
+    private final Recovery recovery;
+    private final FailedMerges failedMerges;
+    private final ExitNotices exitNotices;
+    private final Kin kin;
+    private final PauseDetector pauses;
+    private final SrpStats stats;
+    private final TotemLog log;
+
+    MembershipMessages(
+            RingState ring,
+            Timers timers,
+            RingTimers ringTimers,
+            Membership membership,
+            Recovery recovery,
+            FailedMerges failedMerges,
+            ExitNotices exitNotices,
+            Kin kin,
+            PauseDetector pauses,
+            SrpStats stats,
+            TotemLog log) {
+        this.ring = ring;
+        this.timers = timers;
+        this.ringTimers = ringTimers;
+        this.membership = membership;
+        this.recovery = recovery;
+        this.failedMerges = failedMerges;
+        this.exitNotices = exitNotices;
+        this.kin = kin;
+        this.pauses = pauses;
+        this.stats = stats;
+        this.log = log;
+    }
+
+    /** An ordered message of another ring has come from this node. */
+    void onForeignMcast(int sender) {
+        if (sender == 0) {
+            stats.rxMsgDropped++;
+            return;
+        }
+        if (failedMerges.holdsOff(sender) || !passesTentativeGather(sender)) {
+            return;
+        }
+        switch (ring.state) {
+            case OPERATIONAL -> {
+                if (admitsOutsiders()) {
+                    membership.gatherWith(sender, GatherReason.FOREIGN_MESSAGE_IN_OPERATIONAL);
+                }
+            }
+            case GATHER -> {
+                if (!ring.proc.contains(sender)) {
+                    membership.gatherWith(sender, GatherReason.FOREIGN_MESSAGE_IN_GATHER);
+                }
+            }
+            case COMMIT, RECOVERY -> stats.rxMsgDropped++;
+        }
+    }
+
+    void onMergeDetect(MergeDetect detect) {
+        if (detect.ringId.equals(ring.ringId) || detect.systemFrom == 0) {
+            return;
+        }
+        if (failedMerges.holdsOff(detect.systemFrom) || !passesTentativeGather(detect.systemFrom)) {
+            return;
+        }
+        switch (ring.state) {
+            case OPERATIONAL -> {
+                if (admitsOutsiders()) {
+                    membership.gatherWith(detect.systemFrom, GatherReason.MERGE_IN_OPERATIONAL);
+                }
+            }
+            case GATHER -> {
+                if (!ring.proc.contains(detect.systemFrom)) {
+                    membership.gatherWith(detect.systemFrom, GatherReason.MERGE_IN_GATHER);
+                }
+            }
+            case COMMIT, RECOVERY -> {}
+        }
+    }
+
+    /**
+     * Whether traffic of another ring counts. A node outside of the ring undoes a tentative gather, as it would have made the installed
+     * ring gather. The successor of the exited process does not: the notice has emptied knet's duplicate window, so it is heard sooner
+     * than without one, and would start the consensus timeout sooner.
+     */
+    private boolean passesTentativeGather(int sender) {
+        if (ring.isTentative && admitsOutsiders() && !ring.members.contains(sender)) {
+            membership.undoTentativeGather();
+        }
+        return !ring.isTentative;
+    }
+
+    void onJoin(MembJoin join) {
+        if (!isPlausible(join)) {
+            stats.rxMsgDropped++;
+            return;
+        }
+        if (join.isExitNotice() && ring.incarnation != 0) {
+            onExitNotice(join);
+            return;
+        }
+        boolean isTentative = join.isTentative() && ring.incarnation != 0;
+        if (!isTentative) {
+            exitNotices.onJoin(join);
+            kin.onJoin(join);
+        }
+        if (pauses.isStaleInput() && !join.isLeave()) {
+            long pauseMs = pauses.takePauseMs();
+            if (pauseMs > 0) {
+                log.notice("Process pause detected for %d ms, flushing membership messages.", pauseMs);
+            }
+            return;
+        }
+        if (isTentative) {
+            onTentativeJoin(join);
+            return;
+        }
+        ring.highestRingSeq = Math.max(ring.highestRingSeq, join.ringSeq);
+        if (failedMerges.holdsOff(join)) {
+            return;
+        }
+        if (ring.isTentative) {
+            if (membership.isIgnorable(join) || isTooEarly(join)) {
+                return;
+            }
+            membership.undoTentativeGather();
+        }
+        switch (ring.state) {
+            case OPERATIONAL -> {
+                if (!membership.isIgnorable(join) && !isTooEarly(join)) {
+                    membership.processJoin(join);
+                }
+            }
+            case GATHER -> membership.processJoin(join);
+            case COMMIT -> {
+                if (isOfFormingRing(join) || membership.withdrawsConsent(join)) {
+                    membership.processJoinWhileForming(join);
+                    membership.enterGather(GatherReason.JOIN_IN_COMMIT);
+                }
+            }
+            case RECOVERY -> {
+                if (isOfFormingRing(join)) {
+                    membership.processJoinWhileForming(join);
+                    recovery.onTokenLoss();
+                    membership.enterGather(GatherReason.JOIN_IN_RECOVERY);
+                }
+            }
+        }
+    }
+
+    /**
+     * Tries to form a ring of all other members. If one of them is cut off at the same time, that fails, and must leave no trace: an earlier
+     * consensus timeout would evict that member while it still has quorum, and a later one would let it keep quorum longer.
+     */
+    private void onExitNotice(MembJoin notice) {
+        int nodeId = notice.systemFrom;
+        if (!exitNotices.isAboutMember(notice)) {
+            log.debug("Ignoring a late exit notice of node %s", Integer.toUnsignedString(nodeId));
+            return;
+        }
+        if (mayGatherTentatively() && ring.isInstalledByAll && !ring.failed.contains(nodeId)) {
+            log.departure(nodeId, "has exited, as its machine reports");
+            membership.gatherTentatively(nodeId);
+        }
+        // Another member's join may have brought the news first.
+        if (ring.failed.contains(nodeId)) {
+            ring.exited.add(nodeId);
+        }
+    }
+
+    /** An ordinary gather ignores such a join, which would not have been sent without the notice. Its own joins undo the sender's gather. */
+    private void onTentativeJoin(MembJoin join) {
+        if (mayGatherTentatively() && exitNotices.isFromMember(join)) {
+            if (!ring.failed.isSuperset(join.failedList)) {
+                membership.gatherTentatively(join.failedList);
+            }
+            if (ring.isTentative) {
+                membership.processJoin(join);
+            }
+        }
+    }
+
+    private boolean mayGatherTentatively() {
+        return (ring.state == TotemState.OPERATIONAL || (ring.state == TotemState.GATHER && ring.isTentative))
+                && !ringTimers.isTokenOverdue();
+    }
+
+    private boolean isTooEarly(MembJoin join) {
+        return !ring.members.contains(join.systemFrom) && !admitsOutsiders();
+    }
+
+    /**
+     * Whether processors outside the ring can make it gather: not before all members have installed it, and where the ring before
+     * hardly lived, not in its first join period. Joins sent while those rings were being formed may still be on their way, with
+     * failed lists that no longer hold; a gather that meets one excludes its sender at once, and then rings part and form for ever,
+     * as fast as the network carries joins. A member that is interrupted in RECOVERY each time tells its stale failed list
+     * likewise. Nothing is lost by waiting: joins are repeated after a join period, traffic and merge detects go on.
+     */
+    private boolean admitsOutsiders() {
+        return ring.isInstalledByAll
+                && (!ring.isFormedAgainAtOnce
+                        || timers.nowNanos() - ring.installedNanos >= ring.parameters.get(JOIN_MS) * NANOS_PER_MS);
+    }
+
+    private boolean isOfFormingRing(MembJoin join) {
+        return ring.newMembers.contains(join.systemFrom) && join.ringSeq >= ring.ringId.seq();
+    }
+
+    /** What no correct node sends: it could make the ring sequence wrap or bring a node 0 into the ring. */
+    private static boolean isPlausible(MembJoin join) {
+        return join.systemFrom != 0
+                && join.ringSeq >= 0
+                && join.ringSeq < MembJoin.RING_SEQ_LIMIT
+                && hasNoZero(join.procList)
+                && hasNoZero(join.failedList);
+    }
+
+    private static boolean hasNoZero(int[] ids) {
+        for (int id : ids) {
+            if (id == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    void onCommitToken(CommitToken token) {
+        log.debug("got commit token");
+        if (!token.isWellFormed()) {
+            stats.rxMsgDropped++;
+            return;
+        }
+        switch (ring.state) {
+            case OPERATIONAL -> {}
+            case GATHER -> {
+                if (membership.isAcceptable(token)) {
+                    membership.enterCommit(token);
+                }
+            }
+            case COMMIT -> {
+                if (isOfFormingRing(token) && token.membIndex == token.addr.length) {
+                    ring.isTentative = false;
+                    recovery.enter(token);
+                }
+            }
+            case RECOVERY -> {
+                if (ring.isRepresentative() && !ring.originatedOrfToken && isOfFormingRing(token)) {
+                    recovery.sendInitialToken();
+                }
+            }
+        }
+    }
+
+    private boolean isOfFormingRing(CommitToken token) {
+        return token.ringId.equals(ring.ringId) && ring.newMembers.equalsSet(token.addr);
+    }
+}
