@@ -71,7 +71,13 @@ public final class Recovery {
     /** Of two forced trees, the one with the later write of a real quorum counts for more. */
     private static boolean outranks(Fork one, Fork other) {
         int byBase = Long.compareUnsigned(one.base(), other.base());
-        return byBase > 0 || (byBase == 0 && one.kind().compareTo(other.kind()) > 0);
+        if (byBase != 0) {
+            return byBase > 0;
+        }
+        int byKind = one.kind().compareTo(other.kind());
+        // An absent node may have committed a change that was pending at the base, in a term that the other side missed.
+        boolean hadPending = one.inherited().size() > 1;
+        return byKind > 0 || (byKind == 0 && hadPending && one.term() > other.term());
     }
 
     /**

@@ -165,6 +165,25 @@ class MergeHazardsTest {
         assertThat(files(a)).containsExactly("alone", "together");
     }
 
+    /** Node 1 fails right after it has answered its caller, so node 2 has the change only in its log when its votes are lowered. */
+    @Test
+    void aSurvivorWithLoweredVotesDefendsAQuorumsChangeThatItHadPending() throws Exception {
+        Member c = group.member(3);
+        form(true, a, b);
+        writeLocally(c, "l1", "l2", "l3");
+        List<Result> results = create(a, "guest");
+        group.deliverNext();
+        IntStream.range(0, 2).forEach(i -> group.deliverNextTo(a));
+        assertThat(results).containsExactly(Result.OK);
+        group.formForced(b);
+        group.deliverAll();
+
+        form(true, b, c);
+
+        assertThat(files(c)).containsExactly("guest");
+        assertThat(c.kept).hasSize(1);
+    }
+
     @Test
     void aQuorumWithAQDeviceWinsThoughItsNodeWasInLocalModeBefore() throws Exception {
         nodes(2);
