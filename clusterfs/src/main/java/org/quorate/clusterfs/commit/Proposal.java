@@ -33,6 +33,13 @@ public record Proposal(ProcessId sender, Message.Normal message) {
         return new Stamp(sender.nodeId(), message.time(), localSeconds);
     }
 
+    /** Returns the mtime that the tree's root has after this change, if it succeeds. */
+    int rootMtime() {
+        return OperationBody.decode(message.subtype(), message.body()).orThrow() instanceof Operation.SetMtime change
+                ? change.mtime()
+                : message.time();
+    }
+
     /**
      * Returns the hash of a log that has the hash {@code before} and then gets this change. It detects accidents only: the members of the
      * group trust each other.

@@ -93,7 +93,7 @@ public final class Recovery {
                 && log.pending().stream()
                         .skip(behind - 1)
                         .anyMatch(change -> change.sender().nodeId() == tree.writer()
-                                && change.message().time() == tree.mtime());
+                                && change.rootMtime() == tree.mtime());
         return hasSome ? OptionalLong.of(tree.version()) : OptionalLong.empty();
     }
 

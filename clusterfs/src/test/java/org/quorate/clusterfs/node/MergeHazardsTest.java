@@ -264,6 +264,26 @@ class MergeHazardsTest {
         assertThat(files(b)).containsExactly("first", "second");
     }
 
+    /** The same after a change of an mtime, such as the renewal of a lock, which gives the root that time and not the message's. */
+    @Test
+    void aPowerFailureAfterAChangeOfAnMtimeDoesNotDropWhatAnotherHasPending() throws Exception {
+        Member c = group.member(3);
+        byte[] synced = a.logFile();
+        c.writing.change(new Operation.SetMtime(LOG, 1234), result -> {});
+        List<Result> results = create(c, "second");
+        IntStream.range(0, 4).forEach(i -> group.deliverNext());
+        group.deliverNextTo(a, c);
+        IntStream.range(0, 3).forEach(i -> group.deliverNextTo(c));
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(a.tree.root().mtime()).isEqualTo(1234);
+        group.dropUndelivered();
+
+        a.restartWithLogFile(synced);
+        form(true, a, b);
+
+        assertThat(files(b)).containsExactly("second");
+    }
+
     /** An append of pmxcfs has moved the end of the file, so node 1 corrects its own append after pmxcfs has left. */
     @Test
     void aCorrectionDoesNotTruncateAnAtomicAppend() throws Exception {
