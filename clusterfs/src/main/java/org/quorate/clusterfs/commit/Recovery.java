@@ -75,7 +75,7 @@ public final class Recovery {
             return byBase > 0;
         }
         int byKind = one.kind().compareTo(other.kind());
-        // An absent node may have committed a change that was pending at the base, in a term that the other side missed.
+        // An absent node may have committed a pending change, in a term that the other side missed.
         boolean hadPending = one.inherited().size() > 1;
         return byKind > 0 || (byKind == 0 && hadPending && one.term() > other.term());
     }
@@ -92,9 +92,17 @@ public final class Recovery {
                 && behind > 0
                 && log.pending().stream()
                         .skip(behind - 1)
-                        .anyMatch(change -> change.sender().nodeId() == tree.writer()
-                                && change.rootMtime() == tree.mtime());
+                        .anyMatch(change ->
+                                change.sender().nodeId() == tree.writer() && change.rootMtime() == tree.mtime());
         return hasSome ? OptionalLong.of(tree.version()) : OptionalLong.empty();
+    }
+
+    /** Returns how many of a member's pending changes lead to the best tree; 0 if it has that tree, yields, or cannot reach it. */
+    public int behindBest(LogState log) {
+        return best().filter(best -> !yields(log))
+                .flatMap(best -> rebased(log, best))
+                .map(rest -> log.pending().size() - rest.pending().size())
+                .orElse(0);
     }
 
     /** Returns the log of the member that has the best tree, unless a member without a log has a tree of a higher version. */

@@ -105,6 +105,11 @@ final class HelloRound {
         return recovery().catchUp(logOf(member));
     }
 
+    /** See {@link Recovery#behindBest}. */
+    int behindBest(ProcessId member) {
+        return recovery().behindBest(logOf(member));
+    }
+
     /** Returns whether a member had a message in its log before this exchange. */
     boolean wasLogged(ProcessId sender, long count) {
         return hellos.values().stream()
@@ -118,10 +123,10 @@ final class HelloRound {
 
     /** Returns the log whose pending changes a member applies before it sends its state; null if its tree is going to be replaced. */
     @Nullable
-    LogState carriedIntoMixedGroup(ProcessId member) {
+    LogState carriedIntoMixedGroup(ProcessId member, TreeVersion tree) {
         Recovery recovery = recovery();
         return recovery.best()
-                .filter(best -> best.tree().equals(logOf(member).tree()))
+                .filter(best -> best.tree().equals(tree))
                 .map(best -> recovery.continuing(best).withFork(forkOf(member)))
                 .orElse(null);
     }

@@ -185,9 +185,13 @@ final class SafeDelivery implements DeliveryPolicy {
         isUnmixed = !round.isMixed();
         boolean yields = round.yields(machine.self());
         if (round.isMixed()) {
+            if (round.authority() != Authority.NONE) {
+                // A writer may be ahead. If its tree replaced this one, the callers here would not learn their results.
+                committer.applyUpTo(log.applied() + round.behindBest(machine.self()));
+            }
             // The other members know nothing but trees, so the pending changes must be in the tree that is offered to
             // them.
-            LogState carried = round.carriedIntoMixedGroup(machine.self());
+            LogState carried = round.carriedIntoMixedGroup(machine.self(), TreeVersion.of(tree.root()));
             if (carried != null) {
                 log.adopt(carried);
                 committer.applyUpTo(round.authority() == Authority.NONE ? log.applied() : log.end());

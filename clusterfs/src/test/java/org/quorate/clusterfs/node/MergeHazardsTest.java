@@ -345,6 +345,26 @@ class MergeHazardsTest {
     }
 
     @Test
+    void aCallerGetsItsResultWhenPmxcfsJoinsWhileAnotherWriterIsAhead() throws Exception {
+        Member c = group.member(3);
+        create(c, "ahead");
+        c.stop();
+        group.deliverAll();
+        List<Result> results = create(b, "pending");
+        c.resume();
+        group.deliverNext();
+        assertThat(files(c)).containsExactly("ahead");
+        assertThat(files(b)).isEmpty();
+
+        Original original = group.joinOriginal(4);
+        group.deliverAll();
+
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(List.of(a, b, c, original))
+                .allSatisfy(node -> assertThat(files(node)).containsExactly("ahead", "pending"));
+    }
+
+    @Test
     void aMixedGroupWithoutQuorumAppliesNoPendingChange() throws Exception {
         nodes(5);
         Member c = group.member(3);
