@@ -10,8 +10,9 @@ import java.util.List;
  * @param term the number of the log's term at the base
  * @param inherited the hashes of the commit log at the base and after each change that was pending then. The fork includes these changes,
  *     so it lacks nothing of a node whose log ends with one of the hashes
+ * @param confirmed how many of those pending changes were confirmed, so that a quorum may have committed them
  */
-public record Fork(long id, Kind kind, long base, long term, List<Long> inherited) {
+public record Fork(long id, Kind kind, long base, long term, List<Long> inherited, int confirmed) {
 
     /** Who has made the changes since the base. The ordinals are on the wire. */
     public enum Kind {
@@ -37,12 +38,17 @@ public record Fork(long id, Kind kind, long base, long term, List<Long> inherite
 
     /** Returns the fork after a real quorum has changed the tree. */
     public Fork continuedByQuorum() {
-        return kind == Kind.FORCED ? new Fork(id, Kind.FORCED_THEN_QUORUM, base, term, inherited) : this;
+        return kind == Kind.FORCED ? new Fork(id, Kind.FORCED_THEN_QUORUM, base, term, inherited, confirmed) : this;
     }
 
     /** Returns the fork after a majority has taken over the tree at this version. */
     public Fork acceptedAt(long version) {
-        return kind == Kind.ACCEPTED ? this : new Fork(id, Kind.ACCEPTED, version, term, List.of());
+        return kind == Kind.ACCEPTED ? this : new Fork(id, Kind.ACCEPTED, version, term, List.of(), 0);
+    }
+
+    /** Returns the last version, unsigned, that a quorum may have committed in the term of the base. */
+    long lastOfQuorum() {
+        return base + confirmed;
     }
 
     /** Returns whether the fork includes the state of a log that has this hash. */

@@ -71,6 +71,7 @@ final class LogCodec {
                         .u64(fork.term())
                         .u32(fork.inherited().size());
                 fork.inherited().forEach(this::u64);
+                u32(fork.confirmed());
             }
             return this;
         }
@@ -125,7 +126,12 @@ final class LogCodec {
                         constant(in, Fork.Kind.values()),
                         in.getLong(),
                         in.getLong(),
-                        list(in, ByteBuffer::getLong));
+                        list(in, ByteBuffer::getLong),
+                        in.getInt());
+        if (fork != null
+                && (fork.confirmed() < 0 || fork.confirmed() > fork.inherited().size())) {
+            throw new IllegalArgumentException("the fork has confirmed more changes than it includes");
+        }
         return new LogState(term, applied, hash, confirmed, pending, tree, fork);
     }
 

@@ -77,7 +77,7 @@ public record LogState(
     }
 
     private Fork forked(long id, Fork.Kind kind) {
-        return new Fork(id, kind, tree.version(), term.number(), hashes());
+        return new Fork(id, kind, tree.version(), term.number(), hashes(), (int) (confirmed - applied));
     }
 
     private @Nullable Fork openFork() {

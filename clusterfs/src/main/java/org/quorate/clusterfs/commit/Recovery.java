@@ -70,7 +70,7 @@ public final class Recovery {
 
     /** Of two forced trees, the one with the later write of a real quorum counts for more. */
     private static boolean outranks(Fork one, Fork other) {
-        int byBase = Long.compareUnsigned(one.base(), other.base());
+        int byBase = Long.compareUnsigned(one.lastOfQuorum(), other.lastOfQuorum());
         if (byBase != 0) {
             return byBase > 0;
         }

@@ -156,7 +156,7 @@ class CommitLogTest {
 
         assertThat(tree.find(TreePath.of("a"))).isNotNull();
         assertThat(restarted().fork())
-                .isEqualTo(new Fork(42, Fork.Kind.FORCED, 1, TERM.number(), List.of(LogState.UNKNOWN_HASH, end)));
+                .isEqualTo(new Fork(42, Fork.Kind.FORCED, 1, TERM.number(), List.of(LogState.UNKNOWN_HASH, end), 0));
 
         var _ = tree.apply(create("c"), new Stamp(3, 4000, 0));
         assertThat(restarted().fork()).isNull();

@@ -184,6 +184,28 @@ class MergeHazardsTest {
         assertThat(c.kept).hasSize(1);
     }
 
+    /** The same, but node 3 was still a member when the others committed the change without it. */
+    @Test
+    void aSurvivorWithLoweredVotesDefendsAChangeThatItHadConfirmed() throws Exception {
+        Member c = group.member(3);
+        c.stop();
+        List<Result> results = create(a, "guest");
+        group.deliverAll();
+        group.tick();
+        IntStream.range(0, 2).forEach(i -> group.deliverNextTo(a));
+        assertThat(results).containsExactly(Result.OK);
+        assertThat(files(b)).isEmpty();
+        c.restart();
+        writeLocally(c, "l1", "l2", "l3");
+        group.formForced(b);
+        group.deliverAll();
+
+        form(true, b, c);
+
+        assertThat(files(c)).containsExactly("guest");
+        assertThat(c.kept).hasSize(1);
+    }
+
     @Test
     void aQuorumWithAQDeviceWinsThoughItsNodeWasInLocalModeBefore() throws Exception {
         nodes(2);
