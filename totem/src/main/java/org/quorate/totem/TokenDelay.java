@@ -15,10 +15,7 @@ import org.quorate.totem.wire.OrfToken;
  */
 final class TokenDelay {
     /** A token waits at most this long. */
-    private static final long ACK_NANOS = 1_000_000;
-
-    /** The wait for a writer's next change is shorter, because that change may never come. */
-    private static final long CHANGE_NANOS = 500_000;
+    private static final long LIMIT_NANOS = 1_000_000;
 
     /** The waits at all members together may take this many ns for each ms of the token timeout: a tenth of it. */
     private static final long NANOS_PER_TIMEOUT_MS = 100_000;
@@ -58,7 +55,7 @@ final class TokenDelay {
 
     /** Returns whether a ring's token timeout leaves room for a wait at every member. */
     static boolean fits(int members, long tokenMs) {
-        return members * ACK_NANOS <= tokenMs * NANOS_PER_TIMEOUT_MS;
+        return members * LIMIT_NANOS <= tokenMs * NANOS_PER_TIMEOUT_MS;
     }
 
     /** A message has been queued. */
@@ -122,8 +119,7 @@ final class TokenDelay {
         }
         boolean isChangeDue =
                 ownDelivered > 0 && othersDelivered == 0 && queuedChanges < Math.max(writers, writersBefore);
-        long limit = isAckDue ? ACK_NANOS : isChangeDue ? CHANGE_NANOS : 0;
-        return arrivalNanos + limit - timers.nowNanos();
+        return isAckDue || isChangeDue ? arrivalNanos + LIMIT_NANOS - timers.nowNanos() : 0;
     }
 
     private void visitOrWait() {
