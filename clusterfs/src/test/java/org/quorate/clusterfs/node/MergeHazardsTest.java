@@ -2,6 +2,7 @@ package org.quorate.clusterfs.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.clusterfs.node.OrderedGroup.files;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,6 @@ import org.quorate.clusterfs.node.VoteRule.Count;
 import org.quorate.clusterfs.replication.Mode;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
-import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.TreePath;
 
 /** Sequences of failures in which the wrong tree could win a merge, or an acknowledged change could be lost. */
@@ -59,25 +59,9 @@ class MergeHazardsTest {
         assertThat(results).hasSize(names.length).containsOnly(Result.OK);
     }
 
-    private static void writeLocally(Member member, String... names) throws Exception {
-        member.enterLocalMode();
-        for (String name : names) {
-            assertThat(member.tree.applyLocally(new Operation.Create(TreePath.of(name)), new Stamp(0, 7, 0)))
-                    .isEqualTo(Result.OK);
-        }
-        member.restart();
-    }
-
     private void form(boolean quorate, Node... ring) {
         group.form(quorate, ring);
         group.deliverAll();
-    }
-
-    private static List<String> files(Node node) {
-        return node.tree.list(node.tree.root()).stream()
-                .map(entry -> entry.name().toString())
-                .filter(name -> !name.startsWith("old"))
-                .toList();
     }
 
     @Test
@@ -120,7 +104,7 @@ class MergeHazardsTest {
     void aTreeFromLocalModeThatNoOtherNodeHasTakenStillYields(int delivered) throws Exception {
         Member c = group.member(3);
         form(false, a);
-        writeLocally(c, "l1", "l2", "l3", "l4", "l5");
+        c.writeLocally("l1", "l2", "l3", "l4", "l5");
         group.form(true, b, c);
         IntStream.range(0, delivered).forEach(i -> group.deliverNext());
         group.dropUndelivered();
@@ -170,7 +154,7 @@ class MergeHazardsTest {
     void aSurvivorWithLoweredVotesDefendsAQuorumsChangeThatItHadPending() throws Exception {
         Member c = group.member(3);
         form(true, a, b);
-        writeLocally(c, "l1", "l2", "l3");
+        c.writeLocally("l1", "l2", "l3");
         List<Result> results = create(a, "guest");
         group.deliverNext();
         IntStream.range(0, 2).forEach(i -> group.deliverNextTo(a));
@@ -196,7 +180,7 @@ class MergeHazardsTest {
         assertThat(results).containsExactly(Result.OK);
         assertThat(files(b)).isEmpty();
         c.restart();
-        writeLocally(c, "l1", "l2", "l3");
+        c.writeLocally("l1", "l2", "l3");
         group.formForced(b);
         group.deliverAll();
 
@@ -209,8 +193,8 @@ class MergeHazardsTest {
     @Test
     void aQuorumWithAQDeviceWinsThoughItsNodeWasInLocalModeBefore() throws Exception {
         nodes(2);
-        writeLocally(a);
-        writeLocally(b, "l1", "l2", "l3");
+        a.writeLocally();
+        b.writeLocally("l1", "l2", "l3");
         group.formCounted(new Count(3, 2, 1, true), a);
         write(a, "guest");
 
@@ -359,7 +343,7 @@ class MergeHazardsTest {
         group.dropUndelivered();
         List.of(a, b, c).forEach(member -> form(false, member));
         assertThat(results).singleElement().matches(result -> !result.isOk());
-        writeLocally(c, "repair");
+        c.writeLocally("repair");
 
         form(true, a, b, c);
 

@@ -1,5 +1,7 @@
 package org.quorate.clusterfs.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,9 +23,12 @@ import org.quorate.clusterfs.replication.Settings;
 import org.quorate.clusterfs.replication.TreeReplication;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.clusterfs.status.NodeStatus;
+import org.quorate.clusterfs.tree.Operation;
+import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
 /** File systems of several nodes. Each partition is a group whose messages are delivered one by one, when the test says so. */
@@ -124,6 +129,16 @@ final class OrderedGroup {
         /** Does what a start with {@code -l} does. The test changes the tree and calls {@link #restart} then. */
         void enterLocalMode() throws StoreException {
             CommitLog.open(tree, logFile).enterLocalMode(id.nodeId(), seconds);
+        }
+
+        /** Creates files in local mode, and starts an ordinary process afterwards. */
+        void writeLocally(String... names) throws StoreException {
+            enterLocalMode();
+            for (String name : names) {
+                assertThat(tree.applyLocally(new Operation.Create(TreePath.of(name)), new Stamp(0, 7, 0)))
+                        .isEqualTo(Result.OK);
+            }
+            restart();
         }
 
         private ClusterWriting start() throws StoreException {
@@ -251,6 +266,15 @@ final class OrderedGroup {
         }
         formOfAll();
         deliverAll();
+    }
+
+    /** Returns the files whose names do not begin with "old", after checking that these nodes have the same tree. */
+    static List<String> files(Node... nodes) {
+        assertThat(nodes).allSatisfy(node -> assertThat(node.tree.checksum()).isEqualTo(nodes[0].tree.checksum()));
+        return nodes[0].tree.list(nodes[0].tree.root()).stream()
+                .map(entry -> entry.name().toString())
+                .filter(name -> !name.startsWith("old"))
+                .toList();
     }
 
     Now now() {

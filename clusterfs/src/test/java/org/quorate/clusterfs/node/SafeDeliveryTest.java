@@ -2,6 +2,7 @@ package org.quorate.clusterfs.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.clusterfs.node.OrderedGroup.files;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,6 @@ import org.quorate.clusterfs.replication.Settings;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
-import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.TreePath;
 
 /** The guarantees of docs/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
@@ -48,15 +48,6 @@ class SafeDeliveryTest {
         group.deliverAll();
     }
 
-    private void writeLocally(Member member, String... names) throws Exception {
-        member.enterLocalMode();
-        for (String name : names) {
-            Result result = member.tree.applyLocally(new Operation.Create(TreePath.of(name)), new Stamp(0, 7, 0));
-            assertThat(result).isEqualTo(Result.OK);
-        }
-        member.restart();
-    }
-
     private void form(boolean quorate, Node... ring) {
         group.form(quorate, ring);
         group.deliverAll();
@@ -67,15 +58,6 @@ class SafeDeliveryTest {
             group.tick();
             group.deliverAll();
         }
-    }
-
-    /** Returns the files that the test has made, after checking that these nodes have the same tree. */
-    private static List<String> files(Node... nodes) {
-        assertThat(nodes).allSatisfy(node -> assertThat(node.tree.checksum()).isEqualTo(nodes[0].tree.checksum()));
-        return nodes[0].tree.list(nodes[0].tree.root()).stream()
-                .map(entry -> entry.name().toString())
-                .filter(name -> !name.startsWith("old"))
-                .toList();
     }
 
     // ---- quorum
@@ -351,7 +333,7 @@ class SafeDeliveryTest {
         group.deliverAll();
         long common = c.tree.root().version();
         form(true, quorate);
-        writeLocally(c, "l1", "l2", "l3", "l4", "l5");
+        c.writeLocally("l1", "l2", "l3", "l4", "l5");
         write(a, "guest");
 
         group.formOfAll();
@@ -365,7 +347,7 @@ class SafeDeliveryTest {
     @Test
     void aRepairInLocalModeHoldsIfNobodyElseWrote() throws Exception {
         form(true, a, b);
-        writeLocally(c, "repair");
+        c.writeLocally("repair");
 
         form(true, a, b, c);
         assertThat(files(a, b, c)).containsExactly("repair");
@@ -380,7 +362,7 @@ class SafeDeliveryTest {
     @Test
     void aNodeThatStartsFirstAfterLocalModeStillLoses() throws Exception {
         form(true, a, b);
-        writeLocally(c, "l1", "l2");
+        c.writeLocally("l1", "l2");
         write(a, "guest");
         form(true, c);
         write(c, "at-boot");
