@@ -271,7 +271,8 @@ class EmbeddedNodeTest {
     @Test
     void whoReadsNothingIsDisconnected() throws InterruptedException {
         EventLimits silence = new EventLimits(50_000, 200_000, 300_000_000);
-        oneStandsAndTheOtherReads(new ClientLimits(silence, 100_000_000), 2000, 1000, 2000);
+        // The reader never has the limit unread, so it stays however long it waits for a processor.
+        oneStandsAndTheOtherReads(new ClientLimits(silence, 100_000_000), 2000, 1000, 40);
     }
 
     /** So that one listener does not take all memory from the application. */
