@@ -85,6 +85,36 @@ class ExitNoticeTest {
         }
     }
 
+    /** Only the representative needs the joins of all members, so another member may never see some of them. */
+    @ParameterizedTest(name = "node {0} crashes")
+    @ValueSource(ints = {2, 3})
+    void aCrashIsAnnouncedThoughJoinsWereLostWhenTheRingFormed(int id) {
+        for (int seed = 0; seed < 20; seed++) {
+            SimulatedCluster cluster = THREE.build(seed, new Invariants());
+            cluster.setFaults((from, to, link) -> from == 2 && to == 3, faults -> faults.withLoss(0.6));
+            cluster.startAll();
+            assertThat(cluster.runUntilEach(
+                            5, () -> Liveness.stragglers(cluster).isEmpty(), 300_000))
+                    .isTrue();
+            cluster.setFaults((from, to, link) -> true, faults -> faults.withLoss(0));
+            cluster.runFor(15_000);
+
+            cluster.node(id).crashProcess();
+
+            assertThat(cluster.runUntilEach(
+                            5,
+                            () -> cluster.node(1)
+                                            .node()
+                                            .quorumStatus()
+                                            .members()
+                                            .size()
+                                    == 2,
+                            500))
+                    .as("seed %d", seed)
+                    .isTrue();
+        }
+    }
+
     @Test
     void aRejectWhileThePathMtuIsMeasuredDoesNotNarrowIt() {
         for (int seed = 0; seed < 3; seed++) {

@@ -3,6 +3,7 @@ package org.quorate.totem;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
 /**
@@ -13,8 +14,10 @@ import org.quorate.totem.wire.MembJoin;
 final class ExitNotices {
     private final RingState ring;
 
-    /** By node, the incarnation in its last join. */
+    /** By node, the incarnation in its last join or in the last commit token. */
     private final Map<Integer, Long> incarnations = new HashMap<>();
+
+    private boolean areUnderstoodByAll;
 
     ExitNotices(RingState ring) {
         this.ring = ring;
@@ -51,6 +54,27 @@ final class ExitNotices {
     }
 
     /**
+     * Puts the incarnations into a new commit token, if every member has named one. Only the representative is sure to have seen a join of
+     * each member.
+     */
+    void addTo(CommitToken token) {
+        long[] known = Arrays.stream(token.addr)
+                .mapToLong(id -> id == ring.self ? ring.incarnation : incarnations.getOrDefault(id, 0L))
+                .toArray();
+        if (known.length > 1 && Arrays.stream(known).noneMatch(incarnation -> incarnation == 0)) {
+            token.incarnations = known;
+        }
+    }
+
+    /** This node commits to the ring of the token. */
+    void onCommit(CommitToken token) {
+        areUnderstoodByAll = token.incarnations.length > 0;
+        for (int i = 0; i < token.incarnations.length; i++) {
+            incarnations.put(token.addr[i], token.incarnations[i]);
+        }
+    }
+
+    /**
      * Whether the notice is about the process that is a member now. Either test would do as a rule. The ring sequence covers a node whose
      * newer joins were all lost, and the incarnation covers ring sequences that began again because every state directory was wiped.
      */
@@ -76,8 +100,7 @@ final class ExitNotices {
      * consensus timeout at once, and so could evict a node that is cut off while that node still has quorum.
      */
     boolean areUnderstoodByAll() {
-        return Arrays.stream(ring.newMembers.toArray())
-                .allMatch(id -> id == ring.self || incarnations.getOrDefault(id, 0L) != 0);
+        return areUnderstoodByAll;
     }
 
     private boolean isOlderThanRing(MembJoin join) {

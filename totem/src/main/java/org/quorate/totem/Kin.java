@@ -1,6 +1,7 @@
 package org.quorate.totem;
 
 import org.quorate.base.RingId;
+import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
 /**
@@ -26,6 +27,20 @@ final class Kin {
             NodeSet sender = new NodeSet();
             sender.add(join.systemFrom);
             marked.set(marked.minus(sender));
+        }
+    }
+
+    /** Marks a new commit token if all members' joins were marked. Only a token with incarnations is sure to reach no older release. */
+    void addTo(CommitToken token) {
+        if (token.incarnations.length > 0 && marked.isSuperset(token.addr)) {
+            token.header.encapsulated = MembJoin.OF_QUORATE;
+        }
+    }
+
+    /** This node commits to the ring of the token, whose mark stands for the joins that this node has missed. */
+    void onCommit(CommitToken token) {
+        if (token.incarnations.length > 0 && token.header.encapsulated == MembJoin.OF_QUORATE) {
+            marked.addAll(token.addr);
         }
     }
 

@@ -34,6 +34,8 @@ final class Membership {
     private final TotemLog log;
     private final FailedMerges failedMerges;
     private final TotemTransport below;
+    private final ExitNotices exitNotices;
+    private final Kin kin;
 
     /** By node, the ring sequence in its join that had this node's present sets. */
     private final Map<Integer, Long> consents = new HashMap<>();
@@ -50,7 +52,11 @@ final class Membership {
             SrpStats stats,
             TotemLog log,
             FailedMerges failedMerges,
-            TotemTransport below) {
+            TotemTransport below,
+            ExitNotices exitNotices,
+            Kin kin) {
+        this.exitNotices = exitNotices;
+        this.kin = kin;
         this.below = below;
         this.ring = ring;
         this.timers = timers;
@@ -338,7 +344,10 @@ final class Membership {
     private void createCommitToken() {
         log.debug("Creating commit token because I am the rep.");
         RingId next = new RingId(ring.self, ring.highestRingSeq + RING_SEQ_STEP);
-        enterCommit(CommitToken.create(next, NodeIds.sorted(tokenMembers())));
+        CommitToken token = CommitToken.create(next, NodeIds.sorted(tokenMembers()));
+        exitNotices.addTo(token);
+        kin.addTo(token);
+        enterCommit(token);
     }
 
     /** Whether a commit token forms the ring I agreed to, and it is my turn to fill it. */
@@ -364,6 +373,8 @@ final class Membership {
             log.debug("Saving state aru %x high seq received %x", ring.aru, ring.highSeqReceived);
         }
         fill(token);
+        exitNotices.onCommit(token);
+        kin.onCommit(token);
         timers.stopGatherTimers();
         ring.ringId = token.ringId;
         ring.highestRingSeq = token.ringId.seq();

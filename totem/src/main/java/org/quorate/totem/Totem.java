@@ -100,7 +100,8 @@ public final class Totem implements OrderedSender {
         watch = new TokenWatch(ring, timers, below, outbox, losses);
         outbox.afterToken(watch::onSent);
         failedMerges = new FailedMerges(ring, ringTimers, this.log);
-        membership = new Membership(ring, ringTimers, outbox, random, store, stats, this.log, failedMerges, below);
+        membership = new Membership(
+                ring, ringTimers, outbox, random, store, stats, this.log, failedMerges, below, exitNotices, kin);
         assembly = new Assembly(above, this.log, stats);
         ordering = new Ordering(ring, this.log, pool, assembly);
         queues = new SendQueues(ring, pool, this.log);

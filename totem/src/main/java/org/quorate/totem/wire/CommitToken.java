@@ -15,7 +15,10 @@ import org.quorate.base.wire.Endian;
  * 37 i32 addr_entries n
  * 41 n × u32 addr         ascending: the ring order
  *    n × { u32 ring rep, u64 ring seq, u32 aru, u32 high_delivered, u32 received_flg }
+ *    n × u64 incarnation, only if every member has one
  * </pre>
+ *
+ * <p>The incarnations are Quorate's addition, which no corosync gets to see.
  */
 public final class CommitToken {
     private static final int TOKEN_SEQ_AT = 13;
@@ -27,7 +30,7 @@ public final class CommitToken {
     private static final int ENTRY_BYTES = 24;
 
     /** Largest commit token we send, in bytes. */
-    public static final int MAX_BYTES = ADDR_AT + MembJoin.MAX_PROCESSORS * (4 + ENTRY_BYTES);
+    public static final int MAX_BYTES = ADDR_AT + MembJoin.MAX_PROCESSORS * (4 + ENTRY_BYTES + Long.BYTES);
 
     public final Header header = new Header();
     public int tokenSeq;
@@ -36,6 +39,9 @@ public final class CommitToken {
     public int membIndex;
     public int[] addr = {};
     public Entry[] entries = {};
+
+    /** The incarnation of each member in the order of {@link #addr}; empty if one of them has none. */
+    public long[] incarnations = {};
 
     /** What one member reports of its old ring; zero while unfilled. */
     public static final class Entry {
@@ -69,6 +75,11 @@ public final class CommitToken {
             addr[i] = order.getInt(buffer, offset + ADDR_AT + 4 * i);
             entries[i] = decodeEntry(buffer, entriesAt + ENTRY_BYTES * i, order);
         }
+        int end = ADDR_AT + count * (4 + ENTRY_BYTES);
+        incarnations = new long[length == end + count * Long.BYTES ? count : 0];
+        for (int i = 0; i < incarnations.length; i++) {
+            incarnations[i] = order.getLong(buffer, offset + end + Long.BYTES * i);
+        }
         return Verdict.VALID;
     }
 
@@ -91,7 +102,11 @@ public final class CommitToken {
             le.putInt(buffer, at + 16, entry.highDelivered);
             le.putInt(buffer, at + 20, entry.receivedFlag);
         }
-        return ADDR_AT + addr.length * (4 + ENTRY_BYTES);
+        int end = ADDR_AT + addr.length * (4 + ENTRY_BYTES);
+        for (int i = 0; i < incarnations.length; i++) {
+            le.putLong(buffer, offset + end + Long.BYTES * i, incarnations[i]);
+        }
+        return end + incarnations.length * Long.BYTES;
     }
 
     /** A fresh one, all entries empty (spec 20 §4.5). */
