@@ -56,6 +56,10 @@ public final class TreeReplication implements Application {
     private long updateMemory;
     private @Nullable TreeIndex ownIndex;
     private @Nullable TreeIndex leaderIndex;
+
+    /** A member that misses an update twice in a row stops, because all others have to wait for each of its joins. */
+    private boolean hasMissedUpdate;
+
     private @Nullable ProcessId leader;
     private boolean isAlone;
     private @Nullable Runnable onKinship;
@@ -233,7 +237,8 @@ public final class TreeReplication implements Application {
             return Delivery.Next.REJOIN;
         }
         Set<Long> received = updates.stream().map(Entry::inode).collect(Collectors.toSet());
-        if (!received.containsAll(leaderIndex.differingFrom(ownIndex))) {
+        hasMissedUpdate = !hasMissedUpdate && !received.containsAll(leaderIndex.differingFrom(ownIndex));
+        if (hasMissedUpdate) {
             // A member can miss a message when the ring changes (spec 20 §7.6). Nothing is wrong with its tree then.
             log(Level.CRIT, "an update from the leader is missing - trigger resync");
             return Delivery.Next.REJOIN;

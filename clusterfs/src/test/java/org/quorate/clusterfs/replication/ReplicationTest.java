@@ -382,9 +382,9 @@ class ReplicationTest {
         }
     }
 
-    /** It would join again every six seconds, and each time all others would have to wait for it. */
+    /** An update can be lost once. After that the node would join again every six seconds, and each time all others would have to wait for it. */
     @Test
-    void aNodeThatComesToAnotherTreeThanTheLeadersStops() throws Exception {
+    void aNodeThatComesToAnotherTreeThanTheLeadersTwiceStops() throws Exception {
         Tree leader = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 2000, 0));
         assertThat(leader.apply(create("a"), new Stamp(1, 2000, 0))).isEqualTo(Result.OK);
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1000, 0));
@@ -412,17 +412,22 @@ class ReplicationTest {
                 LogSink.NONE,
                 Settings.DEFAULT);
         replication.start(now);
-        replication.configurationChanged(List.of(first, second), true, now);
-        Epoch epoch = new Epoch(1, 3000, first);
-        replication.deliver(first, exchange(Message.SYNC_START, epoch, new byte[0]), now);
-        replication.deliver(first, exchange(Message.STATE, epoch, leader.index().encode()), now);
-        replication.deliver(second, sent.getFirst(), now);
-        assertThat(replication.mode()).isEqualTo(Mode.UPDATE);
+        for (Mode expected : List.of(Mode.LEAVE, Mode.ERROR)) {
+            replication.configurationChanged(List.of(first, second), true, now);
+            Epoch epoch = new Epoch(1, 3000, first);
+            replication.deliver(first, exchange(Message.SYNC_START, epoch, new byte[0]), now);
+            replication.deliver(
+                    first, exchange(Message.STATE, epoch, leader.index().encode()), now);
+            replication.deliver(second, sent.getLast(), now);
+            assertThat(replication.mode()).isEqualTo(Mode.UPDATE);
 
-        replication.deliver(first, exchange(Message.UPDATE_COMPLETE, epoch, new byte[0]), now);
+            replication.deliver(first, exchange(Message.UPDATE_COMPLETE, epoch, new byte[0]), now);
 
-        assertThat(tree.hasFailedForGood()).isTrue();
-        assertThat(replication.mode()).isEqualTo(Mode.ERROR);
+            assertThat(replication.mode()).isEqualTo(expected);
+            assertThat(tree.hasFailedForGood()).isEqualTo(expected == Mode.ERROR);
+            replication.connectionLost(now);
+            replication.connectionRestored(now);
+        }
     }
 
     private static byte[] exchange(int type, Epoch epoch, byte[] body) {
