@@ -98,6 +98,11 @@ class UpTest extends LocalClusterTest {
         succeed("start", "1");
         assertThat(daemonPid).hasContent(daemon);
         await("the new mount", () -> read(1), outcome -> outcome.stdout().equals("up\n"));
+        // The mount answers a moment before the pid file is written.
+        await(
+                "the new pid file",
+                () -> in("cat", filesPid.toString()),
+                outcome -> outcome.stdout().endsWith("\n") && !outcome.stdout().equals(files));
 
         // Two commands that start a node at the same time can leave a file system without its pid file.
         Files.delete(filesPid);
