@@ -32,6 +32,12 @@ class RandomFilesTest {
         assertThat(result.failures()).isEmpty();
     }
 
+    /** Node 3 applies a change of its quorate group of one after three further views have arrived, which wait for the same verdict. */
+    @Test
+    void aProcessThatIsManyViewsBehindIsJudgedByItsOwnView() throws InterruptedException {
+        assertThat(SeedSearch.ofSeeds(5566, 1, Length.FILES, 1).failures()).isEmpty();
+    }
+
     @Test
     void aSeedGivesTheSameRunAgainAndItsWorkersGetSomethingDone() {
         Scenario scenario = RandomScenario.withFiles(1, 6);

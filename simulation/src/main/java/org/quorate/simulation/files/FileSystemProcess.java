@@ -586,7 +586,8 @@ public final class FileSystemProcess {
         membership.lane.addStalling(() -> {
             if (current.get(membership.group) == membership) {
                 views.addFirst(view);
-                if (views.size() > KEPT_VIEWS) {
+                // Any number of views may arrive while the process waits for a verdict in an earlier one.
+                while (views.size() > KEPT_VIEWS && !views.getLast().members.equals(Set.copyOf(members()))) {
                     views.removeLast();
                 }
                 writing.membersChanged(membership.group, members, somebodyJoined);
