@@ -38,6 +38,12 @@ class RandomFilesTest {
         assertThat(SeedSearch.ofSeeds(5566, 1, Length.FILES, 1).failures()).isEmpty();
     }
 
+    /** Two file systems each write alone, one after the other. A lock of the losing tree is released after the merge. */
+    @Test
+    void theReleaseOfALostLockIsPartOfTheDocumentedLoss() throws InterruptedException {
+        assertThat(SeedSearch.ofSeeds(6807, 1, Length.FILES, 1).failures()).isEmpty();
+    }
+
     @Test
     void aSeedGivesTheSameRunAgainAndItsWorkersGetSomethingDone() {
         Scenario scenario = RandomScenario.withFiles(1, 6);

@@ -2,12 +2,14 @@ package org.quorate.simulation.files;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
  * A lock has one holder (spec 60 §2.6): from when somebody was told that its directory is made until he begins to remove it, nobody else
  * is told so. Nobody here holds one for the 120 s after which it may be taken away.
  *
- * <p>This is checked whenever a lock is taken. The only exception is that of {@link SingleHistory}.
+ * <p>This is checked whenever a lock is taken. The only exception is that of {@link SingleHistory}: a lock in a tree that loses such a
+ * merge is lost, and its holder's rmdir can remove the directory of the next holder.
  */
 final class ExclusiveLocks {
     private ExclusiveLocks() {}
@@ -19,7 +21,8 @@ final class ExclusiveLocks {
                     && holding.fromNanos() < before.endNanos()
                     && !all.history()
                             .haveDiverged(
-                                    holding.taken().point(), before.taken().point())) {
+                                    holding.taken().point(), before.taken().point())
+                    && !wasRemovedByHolderOfLostLock(all, before)) {
                 return new InvariantViolation(
                         "ExclusiveLocks",
                         holding.lock() + " was held through node " + before.nodeId() + " since "
@@ -27,5 +30,16 @@ final class ExclusiveLocks {
             }
         }
         return null;
+    }
+
+    private static boolean wasRemovedByHolderOfLostLock(FileSystems all, LockHolding holding) {
+        Point taken = holding.taken().point();
+        return all.locks().stream()
+                .filter(lost -> lost.lock().equals(holding.lock())
+                        && all.history().haveDiverged(lost.taken().point(), taken))
+                .anyMatch(lost -> all.acknowledgements().stream()
+                        .anyMatch(release -> release.askedNanos() == lost.endNanos()
+                                && release.what().equals("rmdir " + lost.lock())
+                                && release.point().comesFrom(taken)));
     }
 }
