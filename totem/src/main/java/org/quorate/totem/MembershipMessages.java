@@ -208,7 +208,7 @@ final class MembershipMessages {
     /**
      * Whether processors outside the ring can make it gather: not before all members have installed it, and where the ring before
      * hardly lived, not in its first join period. Joins sent while those rings were being formed may still be on their way, with
-     * failed lists that no longer hold; a gather that meets one excludes its sender at once, and then rings part and form for ever,
+     * failed lists that no longer hold; a gather that meets one excludes its sender at once, and then rings part and form forever,
      * as fast as the network carries joins. A member that is interrupted in RECOVERY each time tells its stale failed list
      * likewise. Nothing is lost by waiting: joins are repeated after a join period, traffic and merge detects go on.
      */

@@ -102,7 +102,7 @@ final class NoSplitBrain extends Invariant {
         }
     }
 
-    /** Each link counts once after a fault, or a bug that makes a link flap would excuse itself for ever. */
+    /** Each link counts once after a fault, or a bug that makes a link flap would excuse itself forever. */
     private void onLinkUp(SimulatedCluster cluster, Link link) {
         Long before = linkUpNanos.put(link, cluster.nowNanos());
         if (before == null || before <= cluster.lastFaultNanos()) {
