@@ -17,33 +17,33 @@
     </license>
   </licenses>
 
-  <!-- The rooms of the house, lowest first: an arrow in docs/architecture.md only goes up this list. -->
+  <!-- A module uses only modules above it in this list; docs/architecture.md has the table. -->
   <modules>
-    <module>base</module>
-    <module>posix</module>
-    <module>config</module>
-    <module>knet</module>
-    <module>totem</module>
-    <module>services</module>
-    <module>engine</module>
-    <module>clusterfs</module>
-    <module>qdevice</module>
-    <module>simulation</module>
-    <module>ipc</module>
-    <module>client</module>
-    <module>runtime</module>
-    <module>embedded</module>
-    <module>testkit</module>
-    <module>pmxcfs</module>
-    <module>daemon</module>
-    <module>qnet</module>
-    <module>diagnosis</module>
-    <module>management</module>
-    <module>web</module>
-    <module>cli</module>
-    <module>interop</module>
-    <module>bench</module>
-    <module>walls</module>
+    <module>core/base</module>
+    <module>core/config</module>
+    <module>core/knet</module>
+    <module>core/totem</module>
+    <module>core/services</module>
+    <module>core/engine</module>
+    <module>core/clusterfs</module>
+    <module>core/qdevice</module>
+    <module>core/simulation</module>
+    <module>platform/posix</module>
+    <module>platform/ipc</module>
+    <module>platform/runtime</module>
+    <module>api/client</module>
+    <module>api/embedded</module>
+    <module>api/testkit</module>
+    <module>daemons/pmxcfs</module>
+    <module>daemons/daemon</module>
+    <module>daemons/qdevice-daemons</module>
+    <module>ops/diagnosis</module>
+    <module>ops/management</module>
+    <module>ops/agent</module>
+    <module>ops/cli</module>
+    <module>tests/system</module>
+    <module>tests/bench</module>
+    <module>tests/architecture</module>
   </modules>
 
   <properties>
@@ -94,14 +94,14 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.quorate</groupId><artifactId>quorate-web</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-embedded</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.quorate</groupId><artifactId>quorate-qnet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>

@@ -18,14 +18,14 @@ build() {
         # Taken before the build: what changes while it runs is newer.
         : >"$dist/.started"
         {
-            (cd "$root" && mvn -B -Dunchecked -Dmaven.test.skip=true -pl cli -am package 2>&1 9>&-) || : >"$dist/.failed"
+            (cd "$root" && mvn -B -Dunchecked -Dmaven.test.skip=true -pl ops/cli -am package 2>&1 9>&-) || : >"$dist/.failed"
         } | tee "$dist/build.log" | show_progress
         if [ -e "$dist/.failed" ]; then
             grep -v '^\[INFO\]\|^Progress\|^Download' "$dist/build.log" | tail -n 40 >&2
             fail "the build failed; the whole log is in dist/build.log"
         fi
         rm -rf "$dist/lib"
-        mv "$root/cli/target/unchecked/dist/lib" "$dist/lib"
+        mv "$root/ops/cli/target/unchecked/dist/lib" "$dist/lib"
         mv "$dist/.started" "$dist/.built"
         make_archives
         echo "quorate: built" >&2

@@ -7,15 +7,13 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>quorate-clusterfs</artifactId>
   <name>Quorate cluster file system</name>
-  <description>The replicated tree of configuration files and its data base.</description>
+  <description>The replicated tree of configuration files.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
-    <!-- of the package store alone: who has no data base, as a simulation, needs none -->
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

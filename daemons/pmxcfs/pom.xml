@@ -7,6 +7,7 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>quorate-pmxcfs</artifactId>
   <name>Quorate pmxcfs</name>
@@ -21,7 +22,6 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
-    <!-- the data base of clusterfs -->
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -30,7 +30,7 @@
     <testResources>
       <testResource><directory>src/test/resources</directory></testResource>
       <testResource>
-        <directory>${project.basedir}/../clusterfs/src/test/resources</directory>
+        <directory>${project.basedir}/../../core/clusterfs/src/test/resources</directory>
         <includes><include>org/quorate/clusterfs/behaviour/**</include><include>org/quorate/clusterfs/files/**</include></includes>
       </testResource>
     </testResources>

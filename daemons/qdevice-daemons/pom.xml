@@ -7,9 +7,10 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>quorate-qnet</artifactId>
-  <name>Quorate qnet</name>
+  <artifactId>quorate-qdevice-daemons</artifactId>
+  <name>Quorate qdevice-daemons</name>
   <description>The processes of the quorum device and its server, and their certificates.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>

@@ -7,9 +7,10 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>quorate-web</artifactId>
-  <name>Quorate web</name>
+  <artifactId>quorate-agent</artifactId>
+  <name>Quorate agent</name>
   <description>The HTTPS service on port 8006.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>

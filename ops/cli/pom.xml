@@ -7,13 +7,14 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>quorate-cli</artifactId>
   <name>Quorate cli</name>
   <description>One launcher, many commands.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-qnet</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>
@@ -27,7 +28,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-embedded</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-web</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-agent</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>

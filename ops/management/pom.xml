@@ -7,6 +7,7 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>quorate-management</artifactId>
   <name>Quorate management</name>
@@ -18,7 +19,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-qnet</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -7,9 +7,10 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>quorate-walls</artifactId>
-  <name>Quorate walls</name>
+  <artifactId>quorate-architecture</artifactId>
+  <name>Quorate architecture</name>
   <description>Tests of the rules that hold between all modules; nothing that ships.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-bench</artifactId><version>${project.version}</version><scope>test</scope></dependency>

@@ -7,20 +7,21 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>quorate-bench</artifactId>
   <name>Quorate bench</name>
   <description>Benchmarks against the real programs; nothing that ships.</description>
   <dependencies>
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-interop</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-system</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>${jgroups.version}</version></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
-    <!-- Run by bench/run, not by the build: what it generates does not pass the checkers. -->
+    <!-- Run by tests/bench/run, not by the build: what it generates does not pass the checkers. -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version><scope>runtime</scope></dependency>
   </dependencies>
   <build>
     <plugins>
-      <!-- The class path of bench/run. -->
+      <!-- The class path of tests/bench/run. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -7,9 +7,10 @@
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>quorate-interop</artifactId>
-  <name>Quorate interop</name>
+  <artifactId>quorate-system</artifactId>
+  <name>Quorate system</name>
   <description>Tests against the real programs; nothing that ships.</description>
   <properties>
     <!-- The long ones run under ./check - -soak, which clears this. -->
@@ -27,7 +28,7 @@
   </dependencies>
   <build>
     <resources>
-      <resource><directory>src/main/c</directory><targetPath>org/quorate/interop/c</targetPath></resource>
+      <resource><directory>src/main/c</directory><targetPath>org/quorate/system/c</targetPath></resource>
     </resources>
   </build>
   <profiles>

@@ -15,12 +15,12 @@ module org.quorate.client {
     exports org.quorate.client.connection to
             org.quorate.embedded,
             org.quorate.pmxcfs,
-            org.quorate.qnet,
+            org.quorate.qdevice.daemons,
             org.quorate.testkit;
     exports org.quorate.client.service to
             org.quorate.embedded,
             org.quorate.pmxcfs,
-            org.quorate.qnet,
+            org.quorate.qdevice.daemons,
             org.quorate.testkit;
 
     uses org.quorate.client.DaemonConnector;

@@ -6,7 +6,6 @@ module org.quorate.pmxcfs {
     requires org.quorate.config;
     requires org.quorate.client;
     requires org.quorate.ipc;
-    // the data base of clusterfs
     requires org.xerial.sqlitejdbc;
     requires static transitive org.jspecify;
 
@@ -17,4 +16,5 @@ module org.quorate.pmxcfs {
     exports org.quorate.pmxcfs.fuse;
     exports org.quorate.pmxcfs.ipc;
     exports org.quorate.pmxcfs.owner;
+    exports org.quorate.pmxcfs.store;
 }

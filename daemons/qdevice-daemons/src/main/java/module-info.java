@@ -1,12 +1,12 @@
 /** The processes of the quorum device and its server, and their certificates. */
-module org.quorate.qnet {
+module org.quorate.qdevice.daemons {
     requires transitive org.quorate.qdevice;
     requires org.quorate.client;
     requires org.quorate.ipc;
     requires org.quorate.posix;
     requires static transitive org.jspecify;
 
-    exports org.quorate.qnet;
-    exports org.quorate.qnet.certificates;
-    exports org.quorate.qnet.process;
+    exports org.quorate.qdevice.daemons;
+    exports org.quorate.qdevice.daemons.certificates;
+    exports org.quorate.qdevice.daemons.process;
 }

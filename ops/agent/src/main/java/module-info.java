@@ -1,5 +1,5 @@
 /** The HTTPS service on port 8006. */
-module org.quorate.web {
+module org.quorate.agent {
     requires org.quorate.base;
     requires org.quorate.posix;
     requires org.quorate.diagnosis;
@@ -8,9 +8,9 @@ module org.quorate.web {
     requires static transitive org.jspecify;
     requires jdk.httpserver;
 
-    exports org.quorate.web;
+    exports org.quorate.agent;
 
     // the records of a view become JSON
-    opens org.quorate.web.dashboard to
+    opens org.quorate.agent.dashboard to
             com.fasterxml.jackson.databind;
 }

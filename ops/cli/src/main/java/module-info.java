@@ -13,10 +13,10 @@ module org.quorate.cli {
     requires org.quorate.pmxcfs;
     requires org.quorate.posix;
     requires org.quorate.runtime;
-    requires org.quorate.web;
+    requires org.quorate.agent;
     requires info.picocli;
     requires com.fasterxml.jackson.databind;
-    requires org.quorate.qnet;
+    requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
 
     // picocli fills the annotated fields of the commands

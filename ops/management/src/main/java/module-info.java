@@ -7,7 +7,7 @@ module org.quorate.management {
     requires org.quorate.client;
     requires org.quorate.runtime;
     requires com.fasterxml.jackson.databind;
-    requires org.quorate.qnet;
+    requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
 
     exports org.quorate.management;

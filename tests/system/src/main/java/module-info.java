@@ -1,5 +1,5 @@
 /** Rings of real corosync and Quorate nodes in network namespaces, for tests and benchmarks; nothing that ships. */
-module org.quorate.interop {
+module org.quorate.system {
     requires static transitive org.jspecify;
     requires com.fasterxml.jackson.databind;
     requires org.quorate.base;
@@ -10,5 +10,5 @@ module org.quorate.interop {
     requires org.quorate.ipc;
     requires transitive org.quorate.simulation;
 
-    exports org.quorate.interop;
+    exports org.quorate.system;
 }

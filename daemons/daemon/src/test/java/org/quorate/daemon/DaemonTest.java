@@ -182,7 +182,7 @@ final class DaemonTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--enable-native-access=ALL-UNNAMED",
                         "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:CompilerDirectivesFile=" + Path.of("..", "bin", "compiler.json"),
+                        "-XX:CompilerDirectivesFile=" + Path.of("../..", "bin", "compiler.json"),
                         "-D" + Daemon.STANDARD_OUTPUT + "=3",
                         "-cp",
                         System.getProperty("java.class.path"),

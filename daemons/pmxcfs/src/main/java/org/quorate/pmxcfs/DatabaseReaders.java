@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 import org.quorate.pmxcfs.owner.FileSystemThread;
 import org.quorate.pmxcfs.owner.ThreadEnd;
+import org.quorate.pmxcfs.store.JournaledDatabase;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.file.OpenGate;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.Spelling;
-import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.pmxcfs.rrd.RrdFiles;
+import org.quorate.pmxcfs.store.JournaledDatabase;
 
 /**
  * Command line (spec 60 §1.1), and the options that keep everything in other places than the original's, so that several nodes run on

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.status.NodeStatus;
-import org.quorate.clusterfs.store.JournaledDatabase;
-import org.quorate.clusterfs.store.TreeDatabase;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
@@ -19,6 +17,8 @@ import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.owner.FileSystemThread;
 import org.quorate.pmxcfs.owner.LocalWriting;
 import org.quorate.pmxcfs.owner.WallClock;
+import org.quorate.pmxcfs.store.JournaledDatabase;
+import org.quorate.pmxcfs.store.TreeDatabase;
 
 /** A copy of the data base that another program makes has every change that was acknowledged before. */
 class DatabaseReadersTest {

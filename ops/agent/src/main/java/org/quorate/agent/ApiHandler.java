@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.quorate.agent.acts.Acts;
 import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
@@ -15,7 +16,6 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.HttpsPeer;
-import org.quorate.web.acts.Acts;
 
 /** Between HTTP and the requests below {@code /api2/json}: who answers which, and the envelope of the answer (spec 70 §5). */
 final class ApiHandler implements HttpHandler {

@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -8,6 +8,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.quorate.agent.acts.Acts;
+import org.quorate.agent.dashboard.Dashboard;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.Gatherer;
@@ -21,8 +23,6 @@ import org.quorate.management.keys.Certificates;
 import org.quorate.management.peer.HttpsPeer;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.Accounts;
-import org.quorate.web.acts.Acts;
-import org.quorate.web.dashboard.Dashboard;
 
 /** The process of {@code quorate-api.service}: port 8006, and the node's {@link Upkeep}. Its standard output is the journal. */
 public final class ApiService {

@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import java.io.IOException;
 import java.nio.file.Files;

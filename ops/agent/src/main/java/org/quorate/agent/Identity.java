@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;

@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;

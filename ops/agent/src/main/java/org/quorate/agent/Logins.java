@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;

@@ -1,13 +1,13 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.quorate.agent.dashboard.Dashboard;
+import org.quorate.agent.metrics.MetricsHandler;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.web.dashboard.Dashboard;
-import org.quorate.web.metrics.MetricsHandler;
 
 /** What both servers have: the dashboard, the metrics, and the description of the API. */
 final class Pages implements HttpHandler {

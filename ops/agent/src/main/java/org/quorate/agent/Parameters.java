@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -10,9 +10,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.quorate.agent.dashboard.Dashboard;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.Survey;
-import org.quorate.web.dashboard.Dashboard;
 
 /** The {@link Pages} by plain HTTP: no logins, no acts. */
 public final class PlainServer implements AutoCloseable {

@@ -1,7 +1,7 @@
-package org.quorate.web;
+package org.quorate.agent;
 
+import org.quorate.agent.dashboard.Dashboard;
 import org.quorate.management.peer.HttpsPeer;
-import org.quorate.web.dashboard.Dashboard;
 
 /** The JDK's server takes its limits from properties of the process, when the first one is made. */
 final class ServerLimits {

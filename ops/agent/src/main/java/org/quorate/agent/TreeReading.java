@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

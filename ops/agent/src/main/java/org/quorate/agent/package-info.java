@@ -1,5 +1,5 @@
 /** The HTTPS service on port 8006. */
 @NullMarked
-package org.quorate.web;
+package org.quorate.agent;
 
 import org.jspecify.annotations.NullMarked;

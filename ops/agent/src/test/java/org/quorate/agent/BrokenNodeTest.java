@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.quorate.web;
+package org.quorate.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.quorate.agent.acts.Acts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.FactsJson;
 import org.quorate.management.Signature;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.peer.HttpsPeer;
-import org.quorate.web.acts.Acts;
 
 class OpenApiHandlerTest {
     private final JsonNode description = served();

@@ -21,10 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.LostMerge.Editor;
 import org.quorate.cli.fs.ConflictReview;
-import org.quorate.clusterfs.store.ConflictFile;
-import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
+import org.quorate.pmxcfs.store.ConflictFile;
+import org.quorate.pmxcfs.store.JournaledDatabase;
 
 /** {@code quorate fs conflicts}. */
 final class FsConflictsTest {

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.ConflictFiles;
-import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
+import org.quorate.pmxcfs.store.ConflictFiles;
+import org.quorate.pmxcfs.store.JournaledDatabase;
 
 /** Builds the state directory of a node whose tree diverged from the cluster's, was kept, and was then replaced. */
 final class LostMerge {

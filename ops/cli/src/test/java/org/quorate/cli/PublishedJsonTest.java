@@ -60,7 +60,7 @@ final class PublishedJsonTest {
         addWhatNeedsMoreThanADaemon();
         addWhatNeedsASickCluster();
 
-        try (Stream<Path> schemas = Files.list(Path.of("../docs/schema"))) {
+        try (Stream<Path> schemas = Files.list(Path.of("../../docs/schema"))) {
             assertThat(schemas.map(file -> file.getFileName().toString().replace(".json", "")))
                     .containsExactlyInAnyOrderElementsOf(printed.keySet());
         }
@@ -70,7 +70,7 @@ final class PublishedJsonTest {
     }
 
     private static void compare(String name, List<JsonNode> documents) throws IOException {
-        JsonNode schema = JSON.readTree(Files.readString(Path.of("../docs/schema", name + ".json")));
+        JsonNode schema = JSON.readTree(Files.readString(Path.of("../../docs/schema", name + ".json")));
         Set<String> members = JsonMembers.close(schema, "");
         var validator = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(schema);
@@ -83,7 +83,7 @@ final class PublishedJsonTest {
         }
         assertThat(seen).as("members of %s that this test gets printed", name).containsAll(members);
 
-        String manual = Files.readString(Path.of("../docs/json.md"));
+        String manual = Files.readString(Path.of("../../docs/json.md"));
         assertThat(manual).contains("## " + name + ", version 1");
         String section = manual.substring(manual.indexOf("## " + name + ",")).split("\n## ")[0];
         members.removeAll(Set.of(".schema", ".version"));

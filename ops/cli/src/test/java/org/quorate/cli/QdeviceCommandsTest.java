@@ -24,7 +24,7 @@ final class QdeviceCommandsTest {
 
     static Stream<JsonNode> recorded() throws IOException {
         return new ObjectMapper()
-                .readTree(new File("../qdevice/src/test/resources/tool-outputs.json"))
+                .readTree(new File("../../core/qdevice/src/test/resources/tool-outputs.json"))
                 .valueStream()
                 .filter(run -> run.path("stderr").asText().contains("running?")
                         || run.path("state").asText().equals("any"));

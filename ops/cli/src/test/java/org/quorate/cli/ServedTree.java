@@ -7,8 +7,6 @@ import java.util.function.Consumer;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.status.NodeStatus;
-import org.quorate.clusterfs.store.DatabaseException;
-import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -22,6 +20,8 @@ import org.quorate.pmxcfs.files.Owner;
 import org.quorate.pmxcfs.owner.FileSystemThread;
 import org.quorate.pmxcfs.owner.LocalWriting;
 import org.quorate.pmxcfs.owner.WallClock;
+import org.quorate.pmxcfs.store.DatabaseException;
+import org.quorate.pmxcfs.store.JournaledDatabase;
 import org.quorate.posix.file.ExclusiveLock;
 
 /** A file system without a mount, in this process: its data base, lock and socket are in one directory. */

@@ -1,4 +1,4 @@
-package org.quorate.walls;
+package org.quorate.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,7 +56,7 @@ class ArtifactsTest {
     /** Dependencies that whoever depends on the module gets; every module has those of the parent too. */
     private static Set<String> transitive(Path pom) throws Exception {
         Set<String> found = new TreeSet<>(direct(pom));
-        found.addAll(direct(Path.of("..", "pom.xml")));
+        found.addAll(direct(Path.of("../..", "pom.xml")));
         return found;
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.walls;
+package org.quorate.architecture;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * docs/differences.md 3} a row of that page.
  */
 class CitationsTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path PROTOCOL = ROOT.resolve("docs/protocol");
 
     private static final Set<String> NOT_OURS = Set.of(".git", "target", "dist", "vectors");

@@ -1,4 +1,4 @@
-package org.quorate.walls;
+package org.quorate.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -126,7 +126,7 @@ class HouseWallsTest {
     private static Map<String, List<String>> rooms() throws IOException {
         Map<String, List<String>> rooms = new LinkedHashMap<>();
         Matcher row = Pattern.compile("(?m)^\\| `([a-z]+)` \\|.*\\| ([a-z, ]+) \\|$")
-                .matcher(Files.readString(Path.of("../docs/architecture.md")));
+                .matcher(Files.readString(Path.of("../../docs/architecture.md")));
         while (row.find()) {
             rooms.put(
                     row.group(1),
@@ -143,7 +143,7 @@ class HouseWallsTest {
     void theTableHasEveryModuleInTheOrderOfTheBuild() throws IOException {
         assertThat(rooms().keySet())
                 .containsExactlyElementsOf(Pattern.compile("<module>(.*)</module>")
-                        .matcher(Files.readString(Path.of("../pom.xml")))
+                        .matcher(Files.readString(Path.of("../../pom.xml")))
                         .results()
                         .map(module -> module.group(1))
                         .toList());
@@ -176,21 +176,21 @@ class HouseWallsTest {
         slices().matching("org.quorate.(**)")
                 .should()
                 .beFreeOfCycles()
-                .check(product.that(resideOutsideOfPackage("org.quorate.interop..")));
+                .check(product.that(resideOutsideOfPackage("org.quorate.system..")));
     }
 
     @Test
     void theJudgeOfHistoriesSharesNothingWithWhatItJudges() {
         check(classes()
                 .that()
-                .resideInAPackage("org.quorate.interop.differential.checker..")
+                .resideInAPackage("org.quorate.system.differential.checker..")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "org.jspecify..", "org.quorate.interop.differential.checker..")
+                .resideInAnyPackage("java..", "org.jspecify..", "org.quorate.system.differential.checker..")
                 .because("a mistake in shared code would be made on both sides and not be seen"));
         check(noClasses()
                 .that()
-                .resideInAPackage("org.quorate.interop..")
+                .resideInAPackage("org.quorate.system..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.quorate.simulation.invariant..", "org.quorate.simulation.files..")

@@ -1,5 +1,5 @@
 /** The walls of the house, as a test. */
 @NullMarked
-package org.quorate.walls;
+package org.quorate.architecture;
 
 import org.jspecify.annotations.NullMarked;

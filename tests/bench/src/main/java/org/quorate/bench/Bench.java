@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.bench.micro.MicroRun;
-import org.quorate.interop.Prerequisites;
+import org.quorate.system.Prerequisites;
 
-/** The command {@code bench/run}. */
+/** The command {@code tests/bench/run}. */
 public final class Bench {
     private static final int USAGE_ERROR = 64;
 

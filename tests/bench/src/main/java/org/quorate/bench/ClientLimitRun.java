@@ -3,9 +3,9 @@ package org.quorate.bench;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.NativeCpgClient;
+import org.quorate.system.Cluster;
+import org.quorate.system.Deadline;
+import org.quorate.system.NativeCpgClient;
 
 /** What the program on libcpg could do if daemons cost nothing, beside what it does in a ring. */
 final class ClientLimitRun {

@@ -3,7 +3,7 @@ package org.quorate.bench;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.interop.Kind;
+import org.quorate.system.Kind;
 
 /**
  * What is compared: one column.

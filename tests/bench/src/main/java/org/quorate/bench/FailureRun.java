@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.CpgClient;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.RingSettings;
-import org.quorate.interop.Streams;
+import org.quorate.system.Cluster;
+import org.quorate.system.CpgClient;
+import org.quorate.system.Deadline;
+import org.quorate.system.RingSettings;
+import org.quorate.system.Streams;
 
 /** Rings of three nodes, at default timeouts, while links, packets, processes and machines fail. */
 final class FailureRun {

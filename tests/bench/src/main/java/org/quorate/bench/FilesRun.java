@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.PmxcfsNode;
-import org.quorate.interop.RealCorosync;
+import org.quorate.system.Cluster;
+import org.quorate.system.Deadline;
+import org.quorate.system.PmxcfsNode;
+import org.quorate.system.RealCorosync;
 
 /**
  * The cluster file system of three nodes, through the mount of node 1: what a program on a node waits for, and how long a node takes that

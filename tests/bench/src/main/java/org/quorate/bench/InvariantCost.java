@@ -7,7 +7,7 @@ import org.quorate.simulation.Observer;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
-/** How long the checks take that a node makes after each input; bench/README.md says how to run it. */
+/** How long the checks take that a node makes after each input; tests/bench/README.md says how to run it. */
 public final class InvariantCost {
     private static final int CHECKS = 20_000_000;
     private static final int ROUNDS = 7;

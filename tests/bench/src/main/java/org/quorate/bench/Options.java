@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.interop.FloodCheck;
-import org.quorate.interop.MessagePattern;
+import org.quorate.system.FloodCheck;
+import org.quorate.system.MessagePattern;
 
 /**
  * What to measure.
@@ -40,7 +40,7 @@ record Options(
         Optional<Path> originalPmxcfs) {
 
     static final String USAGE = """
-            usage: bench/run [--failures | --files | --client-limit | --micro] [OPTION…]
+            usage: tests/bench/run [--failures | --files | --client-limit | --micro] [OPTION…]
               (none of them)    the speed of a sound ring; rows start, idle, round-trip, throughput, memory
               --failures        cut links, loss, stopped, killed and vanished nodes; rows cut, stop, kill, loss, cable, silence
               --files           the cluster file system; rows new, replaced, writers, read (these four: small), pieces, large

@@ -7,10 +7,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.quorate.bench.application.EmbeddedApplication;
 import org.quorate.bench.application.JGroupsApplication;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.ClusterNode;
-import org.quorate.interop.CpgClient;
-import org.quorate.interop.Deadline;
+import org.quorate.system.Cluster;
+import org.quorate.system.ClusterNode;
+import org.quorate.system.CpgClient;
+import org.quorate.system.Deadline;
 
 /** One sound ring, measured from its start. Applications that are the nodes have only the rows that need no daemon. */
 final class RingRun {

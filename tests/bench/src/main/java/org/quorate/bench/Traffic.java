@@ -2,9 +2,9 @@ package org.quorate.bench;
 
 import java.time.Duration;
 import java.util.List;
-import org.quorate.interop.CpgClient;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.Streams;
+import org.quorate.system.CpgClient;
+import org.quorate.system.Deadline;
+import org.quorate.system.Streams;
 
 /** Messages from the first client of a group. Each client verifies their order, size and content, and must get all of them. */
 record Traffic(List<CpgClient> clients) {

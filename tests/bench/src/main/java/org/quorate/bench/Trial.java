@@ -1,9 +1,9 @@
 package org.quorate.bench;
 
 import java.util.stream.Stream;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.Kind;
-import org.quorate.interop.RingSettings;
+import org.quorate.system.Cluster;
+import org.quorate.system.Kind;
+import org.quorate.system.RingSettings;
 
 /** One turn of one contender with one crypto setting, and where its figures go. */
 record Trial(Options options, Contender contender, Options.Crypto crypto, Results results) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.interop.NativeCpgClient;
+import org.quorate.system.NativeCpgClient;
 
 class FiguresTest {
 

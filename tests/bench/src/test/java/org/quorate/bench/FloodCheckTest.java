@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.interop.FloodCheck;
-import org.quorate.interop.MessagePattern;
+import org.quorate.system.FloodCheck;
+import org.quorate.system.MessagePattern;
 
 /** Here, where it needs neither root nor a ring. */
 class FloodCheckTest {

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

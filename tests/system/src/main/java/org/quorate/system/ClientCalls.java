@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;

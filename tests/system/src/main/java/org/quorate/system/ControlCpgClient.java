@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.io.BufferedWriter;
 import java.io.IOException;

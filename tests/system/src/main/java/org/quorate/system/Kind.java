@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 /** Which program a node runs. */
 public enum Kind {

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ final class MachineRoom implements AutoCloseable {
             built = Path.of(
                     named != null
                             ? named
-                            : script("../packaging/make", "../cli/target/dist/lib", "target/package")
+                            : script("../../packaging/make", "../../ops/cli/target/dist/lib", "target/package")
                                     .lines()
                                     .findFirst()
                                     .orElseThrow());

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.util.Arrays;
 import org.quorate.base.wire.Endian;

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 /** FNV-1a 64 as the program in C computes it. */
 final class OrderHash {

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class QuorateNode extends ClusterNode {
             "-Xshare:auto",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:CompilerDirectivesFile="
-                    + Path.of("..", "bin", "compiler.json").toAbsolutePath().normalize(),
+                    + Path.of("../..", "bin", "compiler.json").toAbsolutePath().normalize(),
             "--enable-native-access=ALL-UNNAMED");
 
     private final Path controlSocket;

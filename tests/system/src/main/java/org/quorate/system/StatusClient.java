@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

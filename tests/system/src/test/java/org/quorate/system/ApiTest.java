@@ -1,8 +1,8 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ class ApiTest extends InteropTest {
         List<String> arguments = new ArrayList<>(List.of(
                 node.config().toString(), Integer.toString(cluster.nodes().size())));
         arguments.addAll(List.of(what));
-        return javaCommand("org.quorate.interop.api.EmbeddedProcess", arguments.toArray(String[]::new));
+        return javaCommand("org.quorate.system.api.EmbeddedProcess", arguments.toArray(String[]::new));
     }
 
     @Test
@@ -68,7 +68,7 @@ class ApiTest extends InteropTest {
                                         at == 2
                                                 ? embedded(cluster, 3, "talk", "3", Integer.toString(MESSAGES))
                                                 : javaCommand(
-                                                        "org.quorate.interop.api.ApiTalker",
+                                                        "org.quorate.system.api.ApiTalker",
                                                         "3",
                                                         Integer.toString(MESSAGES))))));
             }
@@ -91,7 +91,7 @@ class ApiTest extends InteropTest {
         try (Cluster cluster = Cluster.of("api-back", RingSettings.quick(), QUORATE, REAL)) {
             cluster.form();
             Path lines = cluster.node(1).directory().resolve("lines");
-            String[] words = javaCommand("org.quorate.interop.api.ApiReturner", lines.toString());
+            String[] words = javaCommand("org.quorate.system.api.ApiReturner", lines.toString());
             Thread run = Thread.startVirtualThread(
                     () -> note(cluster.node(1).run(words).toString()));
             Deadline.in(CHANGE).await("the join", () -> has(lines, "own message"));
@@ -129,7 +129,7 @@ class ApiTest extends InteropTest {
             cluster.form();
             Deadline.in(CHANGE).await("quorum", () -> cluster.node(1).isQuorate());
             Deadline.in(DISCOVERY).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
-            Command.Outcome outcome = cluster.node(1).run(javaCommand("org.quorate.interop.api.ApiStories"));
+            Command.Outcome outcome = cluster.node(1).run(javaCommand("org.quorate.system.api.ApiStories"));
             assertThat(outcome.exit()).as("%s at %s", outcome, kind).isZero();
             return outcome.stdout().lines().toList();
         }

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * repository.
  */
 class ApplicationBuildTest {
-    private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
+    private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
     private static final int LIMIT_SECONDS = 600;
     private static final String VERSION = "0.1.0-SNAPSHOT";
 

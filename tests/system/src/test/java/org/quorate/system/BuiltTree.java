@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.io.File;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** A source tree that has been built, as far as scripts look at it: made of the classes of this build, so that none is started. */
 final class BuiltTree {
-    private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
+    private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
     private static final ModuleFinder MODULES = modules();
 
     private BuiltTree() {}
@@ -75,7 +75,7 @@ final class BuiltTree {
     }
 
     private static boolean isModule(Path entry) {
-        boolean isPackaged = entry.getFileName().toString().matches("quorate-[a-z]+-[0-9].*(?<!-tests)\\.jar");
+        boolean isPackaged = entry.getFileName().toString().matches("quorate-[a-z-]+-[0-9].*(?<!-tests)\\.jar");
         return isPackaged || Files.exists(entry.resolve("module-info.class"));
     }
 }

@@ -1,9 +1,9 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,9 +20,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.TreeDatabase;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.pmxcfs.store.TreeDatabase;
 
 /** The cluster file system of three nodes, one of them beside the real corosync: real mounts, real groups. */
 class ClusterFileSystemTest extends InteropTest {

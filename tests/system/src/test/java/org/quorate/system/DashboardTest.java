@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.quorate.agent.PlainServer;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.web.PlainServer;
 
 /** The page in a real browser, with imagined clusters. Pictures of it are left in target/dashboard. */
 class DashboardTest {

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -12,15 +12,15 @@ import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.Connection;
+import org.quorate.qdevice.daemons.certificates.MessageStream;
+import org.quorate.qdevice.daemons.certificates.NssStore;
+import org.quorate.qdevice.daemons.certificates.Tls;
+import org.quorate.qdevice.daemons.process.Loop;
+import org.quorate.qdevice.daemons.process.TcpConnection;
 import org.quorate.qdevice.device.Device;
 import org.quorate.qdevice.device.DeviceHost;
 import org.quorate.qdevice.device.DeviceSettings;
 import org.quorate.qdevice.wire.Heuristics;
-import org.quorate.qnet.certificates.MessageStream;
-import org.quorate.qnet.certificates.NssStore;
-import org.quorate.qnet.certificates.Tls;
-import org.quorate.qnet.process.Loop;
-import org.quorate.qnet.process.TcpConnection;
 
 /** A program: the devices of 1000 clusters of three nodes, without engines. It prints a line each time that all have the vote. */
 final class DeviceCrowd implements DeviceHost {

@@ -1,7 +1,7 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.interop.Kind.QUORATE;
+import static org.quorate.system.Kind.QUORATE;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.quorate.clusterfs.store.ConflictFile;
+import org.quorate.pmxcfs.store.ConflictFile;
 
 /**
  * Three real nodes whose trees diverge by local mode, lowered expected votes or a restore: the right side wins, the other side's tree is

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A program of docs/examples as a local client of a node. */
 final class ExampleProcess implements AutoCloseable {
-    private static final Path EXAMPLES = Path.of("..", "docs", "examples");
+    private static final Path EXAMPLES = Path.of("../..", "docs", "examples");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ClientProcess process;

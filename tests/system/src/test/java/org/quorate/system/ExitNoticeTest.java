@@ -1,7 +1,7 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.interop.Kind.QUORATE;
+import static org.quorate.system.Kind.QUORATE;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class ExitNoticeTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final String REASON = "node 3 has exited, as its machine reports.";
-    private static final Path SCRIPT = Path.of("../daemon/src/main/resources/org/quorate/daemon/exit-watcher.pl");
+    private static final Path SCRIPT =
+            Path.of("../../daemons/daemon/src/main/resources/org/quorate/daemon/exit-watcher.pl");
 
     /** Binds a UDP port, and keeps it in the background while a file exists, for two minutes at most. */
     private static final String HOLD_PORT = """

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
-package org.quorate.interop;
+package org.quorate.system;
 
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.interop.LogStory.Chapter;
+import org.quorate.system.LogStory.Chapter;
 
 /**
  * A ring of real nodes and a ring of ours live the same story; their logs tell it in the same words: text, level, and order within

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.time.Duration;
 import java.util.ArrayList;

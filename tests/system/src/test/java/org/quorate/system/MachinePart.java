@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 /** Something that runs on a machine and ends with it. */
 interface MachinePart {

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
-package org.quorate.interop;
+package org.quorate.system;
 
-import static org.quorate.interop.Kind.QUORATE;
+import static org.quorate.system.Kind.QUORATE;
 
 import java.time.Duration;
 import org.assertj.core.api.SoftAssertions;

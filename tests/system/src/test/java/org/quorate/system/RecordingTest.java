@@ -1,8 +1,8 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

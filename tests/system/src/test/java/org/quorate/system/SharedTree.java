@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 /** The cluster file system of a machine: it works if files can be made in it. */
 final class SharedTree implements MachinePart {

@@ -1,7 +1,7 @@
-package org.quorate.interop;
+package org.quorate.system;
 
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;

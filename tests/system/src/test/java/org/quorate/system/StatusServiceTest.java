@@ -1,9 +1,9 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.interop.StatusClient.name;
-import static org.quorate.interop.StatusClient.request;
+import static org.quorate.system.StatusClient.name;
+import static org.quorate.system.StatusClient.request;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.TreeDatabase;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.pmxcfs.store.TreeDatabase;
 
 /** The service {@code pve2} of a node by itself, used by libqb as it is installed: unchanged clients. */
 class StatusServiceTest extends InteropTest {

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -277,7 +277,7 @@ class ThreeMachinesTest extends MachineStory {
         three.output("pvecm leave --yes && systemctl enable --now corosync-qnetd");
         String setup =
                 typed(three.output("quorate qnetd invite testcluster").strip()) + "pvecm qdevice setup --invite -";
-        assertThat(Files.readString(Path.of("../docs/qdevice.md")))
+        assertThat(Files.readString(Path.of("../../docs/qdevice.md")))
                 .contains(one.output(setup).replace(": \n", ":\n"));
         assertThat(two.output("pvecm qdevice status")).contains("State:\t\t\tConnected");
         assertThat(three.output("corosync-qnetd-tool -lv | grep -c 'client certificate verified'"))
@@ -296,6 +296,7 @@ class ThreeMachinesTest extends MachineStory {
                         "(?m)(?<=^Date:|^Ring ID:|^Config Version:|fingerprint is|/backup/config-).*|(?<=: |\\? )yes$| +$",
                         "")
                 .replaceAll("(?m) +$", "");
-        assertThat(steady.apply(Files.readString(Path.of("../docs/pvecm.md")))).contains(steady.apply(output));
+        assertThat(steady.apply(Files.readString(Path.of("../../docs/pvecm.md"))))
+                .contains(steady.apply(output));
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.interop;
+package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.interop.api.ZeroCopyAttempts;
+import org.quorate.system.api.ZeroCopyAttempts;
 
 /** A client that names files of others to the daemon, which runs as root, gets errors and nothing else. */
 class ZeroCopyTest extends InteropTest {

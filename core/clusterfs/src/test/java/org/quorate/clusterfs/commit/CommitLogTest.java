@@ -19,13 +19,13 @@ import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.OperationBody;
 import org.quorate.clusterfs.message.ProcessId;
-import org.quorate.clusterfs.store.CommitLogFile;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
+import org.quorate.pmxcfs.store.CommitLogFile;
 
 /** What a start makes of the commit log's file, wherever the process before was killed. */
 class CommitLogTest {

@@ -36,7 +36,7 @@ class KnownFailuresTest {
             assertThat(new MutantScript().apply(script)).as(failure.failure()).isEmpty();
         }
 
-        UnaryOperator<String> broken = load(MutantCompiler.compile(failure.broken(), Path.of(".."), work));
+        UnaryOperator<String> broken = load(MutantCompiler.compile(failure.broken(), Path.of("../.."), work));
         String found = MutantScript.firstFound(broken, scripts);
 
         assertThat(found).as(failure.broken().bug()).startsWith(failure.foundBy() + ": ");

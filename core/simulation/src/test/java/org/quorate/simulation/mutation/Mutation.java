@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <pre>
  * bug: the aru is advanced over a gap
- * file: totem/src/main/java/org/quorate/totem/Ordering.java
+ * file: core/totem/src/main/java/org/quorate/totem/Ordering.java
  * &lt;&lt;&lt;&lt;
  * the text as it is, found exactly once
  * ====

@@ -39,7 +39,7 @@ class MutationTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void itIsFound(Mutation mutation, @TempDir Path work) throws Exception {
-        Map<String, byte[]> mutated = MutantCompiler.compile(mutation, Path.of(".."), work);
+        Map<String, byte[]> mutated = MutantCompiler.compile(mutation, Path.of("../.."), work);
         if (!mutation.scripts().isEmpty()) {
             String found = MutantScript.firstFound(loadScripts(mutated), mutation.scripts());
             assertThat(found)

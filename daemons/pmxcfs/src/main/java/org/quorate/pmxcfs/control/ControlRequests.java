@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.message.EntryBody;
-import org.quorate.clusterfs.store.ChangeHistory;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
@@ -22,6 +21,7 @@ import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.ResolvedFiles;
+import org.quorate.pmxcfs.store.ChangeHistory;
 
 /** What tools may ask for, one method each. Any thread. */
 final class ControlRequests {

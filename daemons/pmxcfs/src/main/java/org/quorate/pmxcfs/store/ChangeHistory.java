@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.store;
+package org.quorate.pmxcfs.store;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.store;
+package org.quorate.pmxcfs.store;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.store;
+package org.quorate.pmxcfs.store;
 
 /**
  * When the data base is brought up to date. It is told the time about once a second; what happens in between counts from the next

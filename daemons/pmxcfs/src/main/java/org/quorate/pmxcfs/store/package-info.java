@@ -3,6 +3,6 @@
  * what the other wrote (spec 60 §3). The only package of this module that touches files.
  */
 @NullMarked
-package org.quorate.clusterfs.store;
+package org.quorate.pmxcfs.store;
 
 import org.jspecify.annotations.NullMarked;

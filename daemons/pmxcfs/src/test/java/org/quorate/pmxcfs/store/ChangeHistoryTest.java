@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.store;
+package org.quorate.pmxcfs.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.journal.PathHistory;
 import org.quorate.clusterfs.journal.PathHistory.Kind;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.ChangeHistory.Content;
-import org.quorate.clusterfs.store.ChangeHistory.Nothing;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.pmxcfs.store.ChangeHistory.Content;
+import org.quorate.pmxcfs.store.ChangeHistory.Nothing;
 
 /** What the journal tells of what was. */
 class ChangeHistoryTest {

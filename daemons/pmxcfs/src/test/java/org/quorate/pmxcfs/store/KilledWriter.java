@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.store;
+package org.quorate.pmxcfs.store;
 
 import java.nio.file.Path;
 import org.quorate.clusterfs.log.LogSink;

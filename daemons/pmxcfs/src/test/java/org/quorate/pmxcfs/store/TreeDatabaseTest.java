@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.store;
+package org.quorate.pmxcfs.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -26,6 +26,13 @@ import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.Connection;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.daemons.certificates.Enrolment;
+import org.quorate.qdevice.daemons.certificates.MessageStream;
+import org.quorate.qdevice.daemons.certificates.NodeStore;
+import org.quorate.qdevice.daemons.process.DaemonLife;
+import org.quorate.qdevice.daemons.process.DaemonLog;
+import org.quorate.qdevice.daemons.process.Loop;
+import org.quorate.qdevice.daemons.process.TcpConnection;
 import org.quorate.qdevice.device.Device;
 import org.quorate.qdevice.device.DeviceHost;
 import org.quorate.qdevice.device.DeviceSettings;
@@ -33,13 +40,6 @@ import org.quorate.qdevice.device.DeviceStatus;
 import org.quorate.qdevice.wire.Heuristics;
 import org.quorate.qdevice.wire.NodeInfo;
 import org.quorate.qdevice.wire.TlsMode;
-import org.quorate.qnet.certificates.Enrolment;
-import org.quorate.qnet.certificates.MessageStream;
-import org.quorate.qnet.certificates.NodeStore;
-import org.quorate.qnet.process.DaemonLife;
-import org.quorate.qnet.process.DaemonLog;
-import org.quorate.qnet.process.Loop;
-import org.quorate.qnet.process.TcpConnection;
 
 /** corosync-qdevice: a {@link Device} beside this machine's engine, Quorate's or corosync. */
 public final class DeviceDaemon implements DaemonLife.Work, DeviceHost {

@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -11,8 +11,8 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 import org.quorate.client.Member;
+import org.quorate.qdevice.daemons.process.Loop;
 import org.quorate.qdevice.device.Device;
-import org.quorate.qnet.process.Loop;
 
 /** A device's membership in {@link Device#GROUP}. Joining and sending wait for the ring, which may wait for the device, so a thread of their own does both. */
 final class DeviceGroup implements GroupListener {

@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import java.util.List;
 import java.util.Map;

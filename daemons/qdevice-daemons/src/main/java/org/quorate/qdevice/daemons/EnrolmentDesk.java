@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.base.log.Level;
 import org.quorate.qdevice.Connection;
 import org.quorate.qdevice.LineLog;
+import org.quorate.qdevice.daemons.certificates.Authority;
+import org.quorate.qdevice.daemons.certificates.Enrolment;
+import org.quorate.qdevice.daemons.process.DaemonLog;
+import org.quorate.qdevice.daemons.process.TcpConnection;
 import org.quorate.qdevice.wire.Framing;
-import org.quorate.qnet.certificates.Authority;
-import org.quorate.qnet.certificates.Enrolment;
-import org.quorate.qnet.process.DaemonLog;
-import org.quorate.qnet.process.TcpConnection;
 
 /** Stands before the server on a connection, and answers one {@link Enrolment}. */
 final class EnrolmentDesk implements Connection.Receiver {

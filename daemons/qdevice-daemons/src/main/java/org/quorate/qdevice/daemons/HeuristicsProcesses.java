@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import java.io.File;
 import java.io.IOException;
@@ -15,8 +15,8 @@ import org.quorate.posix.process.Subprocess;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.LineLog;
 import org.quorate.qdevice.SettingText;
+import org.quorate.qdevice.daemons.process.Loop;
 import org.quorate.qdevice.wire.Heuristics;
-import org.quorate.qnet.process.Loop;
 
 /** Runs the operator's commands (spec 80 §7). They are started by another thread, since a program on a hanging disk would hold the loop. */
 final class HeuristicsProcesses {

@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.base.log.Level;
 import org.quorate.qdevice.LineLog;
-import org.quorate.qnet.certificates.NssStore;
-import org.quorate.qnet.certificates.Tls;
-import org.quorate.qnet.process.DaemonLog;
+import org.quorate.qdevice.daemons.certificates.NssStore;
+import org.quorate.qdevice.daemons.certificates.Tls;
+import org.quorate.qdevice.daemons.process.DaemonLog;
 
 /** The TLS of a store whose certificate is looked at every day, and renewed in time. Open connections stay as they are. */
 final class RenewedTls {

@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.log.Level;
 import org.quorate.qdevice.LineLog;
+import org.quorate.qdevice.daemons.certificates.Authority;
+import org.quorate.qdevice.daemons.certificates.MessageStream;
+import org.quorate.qdevice.daemons.certificates.NssStore;
+import org.quorate.qdevice.daemons.process.DaemonLife;
+import org.quorate.qdevice.daemons.process.DaemonLog;
+import org.quorate.qdevice.daemons.process.Loop;
+import org.quorate.qdevice.daemons.process.TcpConnection;
 import org.quorate.qdevice.server.Server;
 import org.quorate.qdevice.server.ServerSettings;
 import org.quorate.qdevice.server.ServerStatus;
 import org.quorate.qdevice.wire.TlsMode;
-import org.quorate.qnet.certificates.Authority;
-import org.quorate.qnet.certificates.MessageStream;
-import org.quorate.qnet.certificates.NssStore;
-import org.quorate.qnet.process.DaemonLife;
-import org.quorate.qnet.process.DaemonLog;
-import org.quorate.qnet.process.Loop;
-import org.quorate.qnet.process.TcpConnection;
 
 /** corosync-qnetd: a {@link Server} on a TCP port. */
 public final class ServerDaemon implements DaemonLife.Work {

@@ -1,5 +1,5 @@
 /** The two daemons. */
 @NullMarked
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +8,8 @@ import java.util.concurrent.FutureTask;
 import org.quorate.base.RingId;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.daemons.process.Loop;
+import org.quorate.qdevice.daemons.process.ToolSocket;
 import org.quorate.qdevice.device.ServerAddress;
 import org.quorate.qdevice.server.ServerSettings;
 import org.quorate.qdevice.wire.Algorithm;
@@ -16,8 +18,6 @@ import org.quorate.qdevice.wire.Option;
 import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.TlsMode;
-import org.quorate.qnet.process.Loop;
-import org.quorate.qnet.process.ToolSocket;
 
 /** A server in this process, on 127.0.0.1. */
 public final class RunningServer implements AutoCloseable {

@@ -1,4 +1,4 @@
-package org.quorate.qnet;
+package org.quorate.qdevice.daemons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.qdevice.daemons.certificates.MessageStream;
+import org.quorate.qdevice.daemons.process.ToolSocket;
 import org.quorate.qdevice.wire.Framing;
 import org.quorate.qdevice.wire.MessageKind;
 import org.quorate.qdevice.wire.Option;
 import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.ReplyError;
 import org.quorate.qdevice.wire.TlsMode;
-import org.quorate.qnet.certificates.MessageStream;
-import org.quorate.qnet.process.ToolSocket;
 
 @Timeout(60)
 class ServerDaemonTest {

@@ -1,4 +1,4 @@
-package org.quorate.web.acts;
+package org.quorate.agent.acts;
 
 import java.io.IOException;
 import org.quorate.management.Given;

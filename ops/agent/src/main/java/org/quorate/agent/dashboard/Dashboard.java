@@ -1,4 +1,4 @@
-package org.quorate.web.dashboard;
+package org.quorate.agent.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

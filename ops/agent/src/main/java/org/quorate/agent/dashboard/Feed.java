@@ -1,4 +1,4 @@
-package org.quorate.web.dashboard;
+package org.quorate.agent.dashboard;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package org.quorate.web.dashboard;
+package org.quorate.agent.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package org.quorate.web.dashboard;
+package org.quorate.agent.dashboard;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.quorate.agent.dashboard.LinkMatrix.State;
 import org.quorate.diagnosis.Report;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Stage;
-import org.quorate.web.dashboard.LinkMatrix.State;
 
 /** Which links are bad? */
 final class LinksQuestion {

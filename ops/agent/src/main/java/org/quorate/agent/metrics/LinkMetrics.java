@@ -1,4 +1,4 @@
-package org.quorate.web.metrics;
+package org.quorate.agent.metrics;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

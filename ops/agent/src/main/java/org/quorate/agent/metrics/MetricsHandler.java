@@ -1,4 +1,4 @@
-package org.quorate.web.metrics;
+package org.quorate.agent.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,5 +1,5 @@
 /** What a node knows of itself, for Prometheus (docs/metrics.md). */
 @NullMarked
-package org.quorate.web.metrics;
+package org.quorate.agent.metrics;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package org.quorate.web.acts;
+package org.quorate.agent.acts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.quorate.web.dashboard;
+package org.quorate.agent.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.agent.PlainServer;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.web.PlainServer;
 
 class DashboardTest {
     private final ClusterFacts facts = new Scene(3).facts();

@@ -1,4 +1,4 @@
-package org.quorate.web.dashboard;
+package org.quorate.agent.dashboard;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package org.quorate.web.metrics;
+package org.quorate.agent.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -166,7 +166,7 @@ class MetricsHandlerTest {
 
     @Test
     void theManualHasEveryMetric() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../docs/metrics.md")).stream()
+        assertThat(Files.readAllLines(Path.of("../../docs/metrics.md")).stream()
                         .filter(line -> line.matches("\\| `(ha_cluster|quorate)_.*")))
                 .containsExactlyInAnyOrderElementsOf(Stream.of(Metric.values())
                         .map(metric -> "| `%s` | %s | %s |"

@@ -1,4 +1,4 @@
-package org.quorate.web.metrics;
+package org.quorate.agent.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The alert rules and the Grafana dashboard that the package has. */
 class MonitoringFilesTest {
-    private static final Path FILES = Path.of("../packaging/files/usr/share/quorate/monitoring");
+    private static final Path FILES = Path.of("../../packaging/files/usr/share/quorate/monitoring");
     private static final Path RULES = FILES.resolve("alerts.yml");
     private static final Path DASHBOARD = FILES.resolve("grafana.json");
     private static final String LINK = "{link=\"1\",peer=\"pve2\",peer_id=\"2\"}";
@@ -68,7 +68,7 @@ class MonitoringFilesTest {
 
     @Test
     void theManualHasEveryAlert() throws IOException {
-        assertThat(found("\\| `(Quorate\\w+)` \\|", Path.of("../docs/metrics.md")))
+        assertThat(found("\\| `(Quorate\\w+)` \\|", Path.of("../../docs/metrics.md")))
                 .isEqualTo(found("alert: (\\w+)", RULES));
     }
 

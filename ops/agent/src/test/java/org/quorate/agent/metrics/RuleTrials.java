@@ -1,4 +1,4 @@
-package org.quorate.web.metrics;
+package org.quorate.agent.metrics;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;

@@ -3,10 +3,10 @@ package org.quorate.cli.fs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.quorate.clusterfs.store.DatabaseCopy;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.pmxcfs.control.TreeReport;
 import org.quorate.pmxcfs.control.TreeSnapshot;
+import org.quorate.pmxcfs.store.DatabaseCopy;
 
 /** Writes a tree into a data base of its own, which either program opens. */
 public final class BackupFile {

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.quorate.clusterfs.store.ChangeHistory;
-import org.quorate.clusterfs.store.ConflictFile;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeSnapshot;
+import org.quorate.pmxcfs.store.ChangeHistory;
+import org.quorate.pmxcfs.store.ConflictFile;
 
 /** A kept tree, compared with the current tree at one moment. Both are in memory. */
 public final class ConflictReview {

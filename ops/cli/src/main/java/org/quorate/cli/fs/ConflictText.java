@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.cli.report.JsonDocument;
-import org.quorate.clusterfs.store.ConflictFile;
 import org.quorate.clusterfs.tree.Entry;
+import org.quorate.pmxcfs.store.ConflictFile;
 
 /** The output of {@code quorate fs conflicts}. */
 public final class ConflictText {

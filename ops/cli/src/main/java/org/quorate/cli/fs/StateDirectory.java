@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.store.InterruptedRestore;
-import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.pmxcfs.control.RefusedException;
+import org.quorate.pmxcfs.store.InterruptedRestore;
+import org.quorate.pmxcfs.store.JournaledDatabase;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.file.ExclusiveLock;
 

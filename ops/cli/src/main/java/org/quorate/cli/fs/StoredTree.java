@@ -14,10 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.journal.PathHistory;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.ChangeHistory;
-import org.quorate.clusterfs.store.DatabaseException;
-import org.quorate.clusterfs.store.InterruptedRestore;
-import org.quorate.clusterfs.store.JournaledDatabase;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -32,6 +28,10 @@ import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeReport;
 import org.quorate.pmxcfs.control.TreeSnapshot;
+import org.quorate.pmxcfs.store.ChangeHistory;
+import org.quorate.pmxcfs.store.DatabaseException;
+import org.quorate.pmxcfs.store.InterruptedRestore;
+import org.quorate.pmxcfs.store.JournaledDatabase;
 
 /** The tree in a data base, which is copied first: opening one writes. */
 final class StoredTree implements TreeView {

@@ -9,10 +9,10 @@ import java.util.SequencedMap;
 import org.quorate.cli.tools.GetOpt;
 import org.quorate.cli.tools.HelpText;
 import org.quorate.qdevice.AdvancedSettings;
-import org.quorate.qnet.certificates.Authority;
-import org.quorate.qnet.certificates.NodeStore;
-import org.quorate.qnet.certificates.NssStore;
-import org.quorate.qnet.certificates.SshSetup;
+import org.quorate.qdevice.daemons.certificates.Authority;
+import org.quorate.qdevice.daemons.certificates.NodeStore;
+import org.quorate.qdevice.daemons.certificates.NssStore;
+import org.quorate.qdevice.daemons.certificates.SshSetup;
 
 /** corosync-qnetd-certutil and corosync-qdevice-net-certutil (spec 80 §5.3, §5.4). */
 final class Certutil {

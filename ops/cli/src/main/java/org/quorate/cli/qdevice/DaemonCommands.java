@@ -11,15 +11,15 @@ import org.quorate.cli.tools.GetOpt;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.daemons.DeviceDaemon;
+import org.quorate.qdevice.daemons.ServerDaemon;
+import org.quorate.qdevice.daemons.process.DaemonLife;
+import org.quorate.qdevice.daemons.process.DaemonLog;
 import org.quorate.qdevice.server.ServerSettings;
 import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.Coded;
 import org.quorate.qdevice.wire.MessageKind;
 import org.quorate.qdevice.wire.TlsMode;
-import org.quorate.qnet.DeviceDaemon;
-import org.quorate.qnet.ServerDaemon;
-import org.quorate.qnet.process.DaemonLife;
-import org.quorate.qnet.process.DaemonLog;
 
 /** The command lines of the two daemons (spec 80 §10.3). The launcher sees to {@code -f}. */
 final class DaemonCommands {

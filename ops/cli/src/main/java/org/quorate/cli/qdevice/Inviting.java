@@ -13,10 +13,10 @@ import org.quorate.cli.tools.HelpText;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
+import org.quorate.qdevice.daemons.certificates.Authority;
+import org.quorate.qdevice.daemons.certificates.NssStore;
+import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 import org.quorate.qdevice.device.ServerAddress;
-import org.quorate.qnet.certificates.Authority;
-import org.quorate.qnet.certificates.NssStore;
-import org.quorate.qnet.certificates.QnetdInvitation;
 
 /** {@code quorate qnetd invite}. The word alone is on the standard output, for scripts. */
 final class Inviting {

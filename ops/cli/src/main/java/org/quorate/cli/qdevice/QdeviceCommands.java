@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 import org.quorate.cli.tools.GetOpt;
 import org.quorate.cli.tools.HelpText;
 import org.quorate.qdevice.UnusableSetting;
-import org.quorate.qnet.process.DaemonLog;
+import org.quorate.qdevice.daemons.process.DaemonLog;
 
 /** The six programs of corosync-qdevice and corosync-qnetd, by their names without {@code corosync-}. */
 public final class QdeviceCommands {

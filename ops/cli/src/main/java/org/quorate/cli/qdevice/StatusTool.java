@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.quorate.cli.tools.GetOpt;
 import org.quorate.qdevice.AdvancedSettings;
-import org.quorate.qnet.process.ToolSocket;
+import org.quorate.qdevice.daemons.process.ToolSocket;
 
 /** corosync-qnetd-tool and corosync-qdevice-tool (spec 80 §10.1, §10.2). */
 final class StatusTool {

@@ -16,15 +16,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.DatabaseException;
-import org.quorate.clusterfs.store.JournaledDatabase;
-import org.quorate.clusterfs.store.TreeDatabase;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.control.RefusedException;
+import org.quorate.pmxcfs.store.DatabaseException;
+import org.quorate.pmxcfs.store.JournaledDatabase;
+import org.quorate.pmxcfs.store.TreeDatabase;
 
 /** A restore that ends after any step of it leaves nothing that a start takes for less than it was. */
 class StateDirectoryTest {

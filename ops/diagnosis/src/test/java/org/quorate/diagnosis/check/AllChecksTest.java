@@ -16,7 +16,7 @@ import org.quorate.diagnosis.gather.FactsJson;
 
 /** What holds for every check. */
 class AllChecksTest {
-    private static final Path MANUAL = Path.of("../docs/findings.md");
+    private static final Path MANUAL = Path.of("../../docs/findings.md");
     private static final String HEAD = """
             # Findings
 

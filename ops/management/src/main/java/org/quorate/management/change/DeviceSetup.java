@@ -21,12 +21,12 @@ import org.quorate.management.host.ThisMachine;
 import org.quorate.management.host.Waiting;
 import org.quorate.management.peer.SshPeer;
 import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.qdevice.daemons.certificates.NodeStore;
+import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
+import org.quorate.qdevice.daemons.certificates.SshSetup;
+import org.quorate.qdevice.daemons.certificates.SshSetup.Remote;
 import org.quorate.qdevice.device.ServerAddress;
 import org.quorate.qdevice.server.ServerSettings;
-import org.quorate.qnet.certificates.NodeStore;
-import org.quorate.qnet.certificates.QnetdInvitation;
-import org.quorate.qnet.certificates.SshSetup;
-import org.quorate.qnet.certificates.SshSetup.Remote;
 
 /** {@code pvecm qdevice setup} and {@code remove} (spec 70 §1.12; docs/qdevice.md). */
 public final class DeviceSetup {

@@ -14,10 +14,10 @@ import org.quorate.management.host.RingEngine;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.Secrets;
 import org.quorate.qdevice.AdvancedSettings;
-import org.quorate.qnet.certificates.Enrolment;
-import org.quorate.qnet.certificates.NodeStore;
-import org.quorate.qnet.certificates.NssStore;
-import org.quorate.qnet.certificates.QnetdInvitation;
+import org.quorate.qdevice.daemons.certificates.Enrolment;
+import org.quorate.qdevice.daemons.certificates.NodeStore;
+import org.quorate.qdevice.daemons.certificates.NssStore;
+import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 
 /** A quorum device that was set up by invitation. Its certificates are in the tree, and each node makes its stores and its service follow them. */
 public final class DeviceShare {

@@ -9,7 +9,7 @@ import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 import org.quorate.embedded.EmbeddedNode;
 import org.quorate.embedded.EmbeddedSettings;
-import org.quorate.interop.CpgClient;
+import org.quorate.system.CpgClient;
 
 /** An application that is a node of Quorate itself. */
 public final class EmbeddedApplication implements GroupListener {

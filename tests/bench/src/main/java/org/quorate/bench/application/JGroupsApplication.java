@@ -7,7 +7,7 @@ import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
-import org.quorate.interop.CpgClient;
+import org.quorate.system.CpgClient;
 
 /** An application with total order by JGroups. The member that joins first is the coordinator, and so the sequencer. */
 public final class JGroupsApplication implements Receiver {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.quorate.interop.CpgClient;
-import org.quorate.interop.FloodCheck;
-import org.quorate.interop.MessagePattern;
+import org.quorate.system.CpgClient;
+import org.quorate.system.FloodCheck;
+import org.quorate.system.MessagePattern;
 
 /** Speaks as cpg-client.c does by standard input and output, as far as a benchmark asks: join, expect, flood, ping, reset, report. */
 final class LineProtocol {

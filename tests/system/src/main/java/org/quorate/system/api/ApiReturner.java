@@ -1,4 +1,4 @@
-package org.quorate.interop.api;
+package org.quorate.system.api;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

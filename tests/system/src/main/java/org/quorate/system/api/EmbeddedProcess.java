@@ -1,4 +1,4 @@
-package org.quorate.interop.api;
+package org.quorate.system.api;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -6,7 +6,7 @@ import org.quorate.client.Cluster;
 import org.quorate.client.PeerLinks;
 import org.quorate.embedded.EmbeddedNode;
 import org.quorate.embedded.EmbeddedSettings;
-import org.quorate.interop.Deadline;
+import org.quorate.system.Deadline;
 
 /** An application that is a node itself: waits for its ring, and does what the other programs here do beside a daemon. */
 public final class EmbeddedProcess {

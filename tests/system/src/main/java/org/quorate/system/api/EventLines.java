@@ -1,4 +1,4 @@
-package org.quorate.interop.api;
+package org.quorate.system.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package org.quorate.interop.api;
+package org.quorate.system.api;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.List;
-import org.quorate.interop.differential.checker.ClientName;
 import org.quorate.simulation.scenario.Traffic;
+import org.quorate.system.differential.checker.ClientName;
 
 /**
  * Messages of one client.

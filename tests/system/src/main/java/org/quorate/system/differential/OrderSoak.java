@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,17 +14,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.ClusterNode;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.Kind;
-import org.quorate.interop.RingSettings;
-import org.quorate.interop.differential.checker.ClientHistory;
-import org.quorate.interop.differential.checker.ClientName;
-import org.quorate.interop.differential.checker.Observation;
-import org.quorate.interop.differential.checker.RingName;
-import org.quorate.interop.differential.checker.RunHistory;
-import org.quorate.interop.differential.checker.VotingRules;
+import org.quorate.system.Cluster;
+import org.quorate.system.ClusterNode;
+import org.quorate.system.Deadline;
+import org.quorate.system.Kind;
+import org.quorate.system.RingSettings;
+import org.quorate.system.differential.checker.ClientHistory;
+import org.quorate.system.differential.checker.ClientName;
+import org.quorate.system.differential.checker.Observation;
+import org.quorate.system.differential.checker.RingName;
+import org.quorate.system.differential.checker.RunHistory;
+import org.quorate.system.differential.checker.VotingRules;
 
 /**
  * One ring of nodes of both kinds, several clients on each that send without a pause, and one random node at a time that is killed,

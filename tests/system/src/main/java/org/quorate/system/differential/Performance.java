@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.quorate.interop.differential.checker.ClientName;
-import org.quorate.interop.differential.checker.RunHistory;
 import org.quorate.simulation.scenario.Action;
+import org.quorate.system.differential.checker.ClientName;
+import org.quorate.system.differential.checker.RunHistory;
 
 /**
  * A script performed on a stage. Each phase begins with its actions, under traffic if the script has much of it; then it settles: no

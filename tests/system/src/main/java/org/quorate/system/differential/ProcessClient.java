@@ -1,14 +1,14 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.quorate.interop.ClusterNode;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.HistoryClient;
-import org.quorate.interop.differential.checker.ClientName;
-import org.quorate.interop.differential.checker.Observation;
+import org.quorate.system.ClusterNode;
+import org.quorate.system.Deadline;
+import org.quorate.system.HistoryClient;
+import org.quorate.system.differential.checker.ClientName;
+import org.quorate.system.differential.checker.Observation;
 
 /** A process beside a daemon of either kind. */
 final class ProcessClient extends StageClient {

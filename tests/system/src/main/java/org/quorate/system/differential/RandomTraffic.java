@@ -1,8 +1,8 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import org.quorate.interop.differential.checker.ClientName;
+import org.quorate.system.differential.checker.ClientName;
 
 /** Batches of messages of 1 byte to 1 MiB, mostly small, about thirty messages a second, now and then all at once. */
 final class RandomTraffic {

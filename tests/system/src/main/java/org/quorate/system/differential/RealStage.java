@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.Arrays;
 import java.util.HashMap;
@@ -10,15 +10,15 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.ClusterNode;
-import org.quorate.interop.Faults;
-import org.quorate.interop.Kind;
-import org.quorate.interop.RingSettings;
-import org.quorate.interop.differential.checker.ClientName;
 import org.quorate.simulation.PathFaults;
 import org.quorate.simulation.scenario.Action;
 import org.quorate.simulation.scenario.Setup;
+import org.quorate.system.Cluster;
+import org.quorate.system.ClusterNode;
+import org.quorate.system.Faults;
+import org.quorate.system.Kind;
+import org.quorate.system.RingSettings;
+import org.quorate.system.differential.checker.ClientName;
 
 /** Daemons in network namespaces; clients are processes on the client libraries. */
 final class RealStage implements Stage {

@@ -1,15 +1,15 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.interop.differential.checker.VotingRules;
 import org.quorate.simulation.scenario.Action;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 import org.quorate.simulation.scenario.Setup;
 import org.quorate.simulation.scenario.Step;
+import org.quorate.system.differential.checker.VotingRules;
 
 /**
  * A scenario as phases: what happens at one time begins a phase, and each phase has at least the time until the next one to settle.

@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -8,9 +8,6 @@ import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
-import org.quorate.interop.differential.checker.ClientName;
-import org.quorate.interop.differential.checker.Observation;
-import org.quorate.interop.differential.checker.RingName;
 import org.quorate.services.Services;
 import org.quorate.services.cpg.CpgConnection;
 import org.quorate.services.cpg.CpgListener;
@@ -23,6 +20,9 @@ import org.quorate.services.quorum.QuorumListener;
 import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.system.differential.checker.ClientName;
+import org.quorate.system.differential.checker.Observation;
+import org.quorate.system.differential.checker.RingName;
 
 /** Does in a simulated node what the C program does by the client libraries. */
 final class SessionClient extends StageClient {

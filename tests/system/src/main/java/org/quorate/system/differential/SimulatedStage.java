@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.quorate.interop.differential.checker.ClientName;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.scenario.Action;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.Traffic;
+import org.quorate.system.differential.checker.ClientName;
 
 /** Nodes in virtual time; clients are sessions of the services, as the daemon has them for processes on the client libraries. */
 final class SimulatedStage implements Stage {

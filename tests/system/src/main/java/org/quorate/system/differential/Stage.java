@@ -1,9 +1,9 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.quorate.interop.differential.checker.ClientName;
 import org.quorate.simulation.scenario.Action;
+import org.quorate.system.differential.checker.ClientName;
 
 /** A ring that a script can be performed on, real or not. Belongs to one thread. */
 interface Stage extends AutoCloseable {

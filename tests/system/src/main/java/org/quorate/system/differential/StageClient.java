@@ -1,13 +1,13 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.interop.differential.checker.ClientHistory;
-import org.quorate.interop.differential.checker.ClientName;
-import org.quorate.interop.differential.checker.Observation;
+import org.quorate.system.differential.checker.ClientHistory;
+import org.quorate.system.differential.checker.ClientName;
+import org.quorate.system.differential.checker.Observation;
 
 /** A client of one node, which writes down what it sees. */
 abstract class StageClient {

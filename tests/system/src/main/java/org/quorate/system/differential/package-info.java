@@ -3,6 +3,6 @@
  * {@code checker} judges what they wrote. So it does after random faults on a ring of both kinds.
  */
 @NullMarked
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import org.jspecify.annotations.NullMarked;

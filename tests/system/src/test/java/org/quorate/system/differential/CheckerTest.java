@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.interop.differential.checker.Checker;
-import org.quorate.interop.differential.checker.ClientHistory;
-import org.quorate.interop.differential.checker.ClientName;
-import org.quorate.interop.differential.checker.Finding;
-import org.quorate.interop.differential.checker.Observation;
-import org.quorate.interop.differential.checker.RingName;
-import org.quorate.interop.differential.checker.RunHistory;
-import org.quorate.interop.differential.checker.VotingRules;
+import org.quorate.system.differential.checker.Checker;
+import org.quorate.system.differential.checker.ClientHistory;
+import org.quorate.system.differential.checker.ClientName;
+import org.quorate.system.differential.checker.Finding;
+import org.quorate.system.differential.checker.Observation;
+import org.quorate.system.differential.checker.RingName;
+import org.quorate.system.differential.checker.RunHistory;
+import org.quorate.system.differential.checker.VotingRules;
 
 /** The checker sees: histories of a good run are altered in one place, and it names what is wrong. */
 class CheckerTest {

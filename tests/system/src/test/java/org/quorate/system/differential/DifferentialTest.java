@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.interop.InteropTest;
-import org.quorate.interop.Kind;
-import org.quorate.interop.differential.checker.Checker;
-import org.quorate.interop.differential.checker.Finding;
-import org.quorate.interop.differential.checker.RunHistory;
+import org.quorate.system.InteropTest;
+import org.quorate.system.Kind;
+import org.quorate.system.differential.checker.Checker;
+import org.quorate.system.differential.checker.Finding;
+import org.quorate.system.differential.checker.RunHistory;
 
 /** One script on corosync, on Quorate and in simulation: clients see the same. */
 class DifferentialTest extends InteropTest {

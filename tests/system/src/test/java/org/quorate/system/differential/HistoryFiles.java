@@ -1,11 +1,11 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.quorate.interop.differential.checker.ClientHistory;
-import org.quorate.interop.differential.checker.RunHistory;
+import org.quorate.system.differential.checker.ClientHistory;
+import org.quorate.system.differential.checker.RunHistory;
 
 /** Histories for a reader, one file a client. */
 final class HistoryFiles {

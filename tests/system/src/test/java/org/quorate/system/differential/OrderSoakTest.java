@@ -1,8 +1,8 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.interop.InteropTest;
-import org.quorate.interop.Kind;
-import org.quorate.interop.RingSettings;
-import org.quorate.interop.differential.checker.Checker;
-import org.quorate.interop.differential.checker.Finding;
-import org.quorate.interop.differential.checker.RunHistory;
+import org.quorate.system.InteropTest;
+import org.quorate.system.Kind;
+import org.quorate.system.RingSettings;
+import org.quorate.system.differential.checker.Checker;
+import org.quorate.system.differential.checker.Finding;
+import org.quorate.system.differential.checker.RunHistory;
 
 /**
  * Whatever happens to one node at a time, all that survive deliver the same in the same order, as far as they were together. What

@@ -1,4 +1,4 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import java.io.IOException;
 import java.io.InputStream;

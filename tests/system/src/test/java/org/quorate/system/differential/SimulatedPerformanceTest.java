@@ -1,12 +1,12 @@
-package org.quorate.interop.differential;
+package org.quorate.system.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.interop.differential.checker.Checker;
-import org.quorate.interop.differential.checker.RunHistory;
+import org.quorate.system.differential.checker.Checker;
+import org.quorate.system.differential.checker.RunHistory;
 
 /** Every script in simulation: the checker finds nothing, and another seed makes no difference. */
 class SimulatedPerformanceTest {

@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.interop.PmxcfsNode;
+import org.quorate.system.PmxcfsNode;
 
 /**
  * Runs rounds on a cluster and checks each when it ends, so that neither the history nor the tree grows with the length of a test. The

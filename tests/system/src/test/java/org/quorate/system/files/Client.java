@@ -1,12 +1,12 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
-import static org.quorate.interop.files.Attempt.Outcome.ACKNOWLEDGED;
-import static org.quorate.interop.files.Attempt.Outcome.DENIED;
+import static org.quorate.system.files.Attempt.Outcome.ACKNOWLEDGED;
+import static org.quorate.system.files.Attempt.Outcome.DENIED;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.quorate.interop.files.Attempt.Kind;
-import org.quorate.interop.files.Attempt.Outcome;
+import org.quorate.system.files.Attempt.Kind;
+import org.quorate.system.files.Attempt.Outcome;
 
 /** The operations of one thread on one node's mount. Each returns whether the node accepted it. */
 final class Client implements AutoCloseable {

@@ -1,13 +1,13 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
-import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_WITHOUT_QUORUM;
-import static org.quorate.interop.files.Violation.Kind.TREES_DIFFER;
+import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_WITHOUT_QUORUM;
+import static org.quorate.system.files.Violation.Kind.TREES_DIFFER;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.quorate.interop.files.FilesHistory.Isolation;
+import org.quorate.system.files.FilesHistory.Isolation;
 
 /**
  * Checks a history against the guarantees of the cluster file system. It shares no code with the file system and excuses nothing: the

@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.store.TreeDatabase;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Stamp;
-import org.quorate.interop.Cluster;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.Kind;
-import org.quorate.interop.PmxcfsNode;
-import org.quorate.interop.Qdevice;
-import org.quorate.interop.RingSettings;
+import org.quorate.pmxcfs.store.TreeDatabase;
+import org.quorate.system.Cluster;
+import org.quorate.system.Deadline;
+import org.quorate.system.Kind;
+import org.quorate.system.PmxcfsNode;
+import org.quorate.system.Qdevice;
+import org.quorate.system.RingSettings;
 
 /** A ring with Quorate's pmxcfs on every node, and with Quorate's QDevice if the settings have one. */
 final class FilesCluster implements AutoCloseable {

@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.quorate.interop.ClusterNode;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.NetworkCut;
-import org.quorate.interop.RealCorosync;
-import org.quorate.interop.files.Workload.Mode;
+import org.quorate.system.ClusterNode;
+import org.quorate.system.Deadline;
+import org.quorate.system.NetworkCut;
+import org.quorate.system.RealCorosync;
+import org.quorate.system.files.Workload.Mode;
 
 /**
  * Injects one random fault after the other. Every kind of fault occurs once before any occurs again.

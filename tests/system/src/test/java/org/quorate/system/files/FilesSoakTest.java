@@ -1,7 +1,7 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.interop.InteropTest;
-import org.quorate.interop.Kind;
-import org.quorate.interop.RingSettings;
+import org.quorate.system.InteropTest;
+import org.quorate.system.Kind;
+import org.quorate.system.RingSettings;
 
 /**
  * Clients write, append, rename, lock and read through the mounts of all nodes during the faults of {@link FilesSoak}, and {@link

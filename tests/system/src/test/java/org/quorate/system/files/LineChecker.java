@@ -1,15 +1,15 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
-import static org.quorate.interop.files.Attempt.Kind.APPEND;
-import static org.quorate.interop.files.Attempt.Kind.READ_LOG;
-import static org.quorate.interop.files.Attempt.Kind.WRITE;
-import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.interop.files.Violation.Kind.APPENDS_OUT_OF_ORDER;
-import static org.quorate.interop.files.Violation.Kind.APPLIED_TWICE;
-import static org.quorate.interop.files.Violation.Kind.READ_WENT_BACK;
-import static org.quorate.interop.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
-import static org.quorate.interop.files.Violation.Kind.SEEN_CHANGE_LOST;
-import static org.quorate.interop.files.Violation.Kind.TORN_CONTENT;
+import static org.quorate.system.files.Attempt.Kind.APPEND;
+import static org.quorate.system.files.Attempt.Kind.READ_LOG;
+import static org.quorate.system.files.Attempt.Kind.WRITE;
+import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.Violation.Kind.APPENDS_OUT_OF_ORDER;
+import static org.quorate.system.files.Violation.Kind.APPLIED_TWICE;
+import static org.quorate.system.files.Violation.Kind.READ_WENT_BACK;
+import static org.quorate.system.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.system.files.Violation.Kind.SEEN_CHANGE_LOST;
+import static org.quorate.system.files.Violation.Kind.TORN_CONTENT;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
-import static org.quorate.interop.files.Attempt.Kind.LOCK;
-import static org.quorate.interop.files.Attempt.Kind.UNLOCK;
-import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.interop.files.Violation.Kind.LOCK_HELD_TWICE;
-import static org.quorate.interop.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.system.files.Attempt.Kind.LOCK;
+import static org.quorate.system.files.Attempt.Kind.UNLOCK;
+import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.Violation.Kind.LOCK_HELD_TWICE;
+import static org.quorate.system.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
 
 import java.util.Comparator;
 import java.util.HashMap;

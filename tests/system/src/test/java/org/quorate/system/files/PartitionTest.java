@@ -1,11 +1,11 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
-import static org.quorate.interop.Kind.QUORATE;
-import static org.quorate.interop.Kind.REAL;
-import static org.quorate.interop.NetworkCut.CANNOT_RECEIVE;
-import static org.quorate.interop.NetworkCut.CANNOT_SEND;
-import static org.quorate.interop.NetworkCut.DROP;
-import static org.quorate.interop.NetworkCut.REJECT;
+import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NetworkCut.CANNOT_RECEIVE;
+import static org.quorate.system.NetworkCut.CANNOT_SEND;
+import static org.quorate.system.NetworkCut.DROP;
+import static org.quorate.system.NetworkCut.REJECT;
 
 import java.time.Duration;
 import java.util.List;
@@ -13,10 +13,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.interop.InteropTest;
-import org.quorate.interop.Kind;
-import org.quorate.interop.NetworkCut;
-import org.quorate.interop.RingSettings;
+import org.quorate.system.InteropTest;
+import org.quorate.system.Kind;
+import org.quorate.system.NetworkCut;
+import org.quorate.system.RingSettings;
 
 /**
  * Cuts one node off again and again, with writes and locks on both sides before, during and after each cut, and has {@link FilesChecker}

@@ -1,11 +1,11 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
-import static org.quorate.interop.files.Attempt.Kind.CREATE;
-import static org.quorate.interop.files.Attempt.Kind.DELETE;
-import static org.quorate.interop.files.Attempt.Kind.FILL;
-import static org.quorate.interop.files.Attempt.Kind.RENAME;
-import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.interop.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.system.files.Attempt.Kind.CREATE;
+import static org.quorate.system.files.Attempt.Kind.DELETE;
+import static org.quorate.system.files.Attempt.Kind.FILL;
+import static org.quorate.system.files.Attempt.Kind.RENAME;
+import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
-import org.quorate.interop.PmxcfsNode;
-import org.quorate.interop.files.Attempt.Outcome;
+import org.quorate.system.PmxcfsNode;
+import org.quorate.system.files.Attempt.Outcome;
 
 /** The mount of one node, which records each call and its outcome. Any thread may make calls, also while pmxcfs is restarted. */
 final class RecordedMount {

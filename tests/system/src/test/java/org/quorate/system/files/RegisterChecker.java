@@ -1,12 +1,12 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
-import static org.quorate.interop.files.Attempt.Kind.READ_REGISTER;
-import static org.quorate.interop.files.Attempt.Kind.REPLACE;
-import static org.quorate.interop.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.interop.files.Violation.Kind.READ_WENT_BACK;
-import static org.quorate.interop.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
-import static org.quorate.interop.files.Violation.Kind.SEEN_CHANGE_LOST;
-import static org.quorate.interop.files.Violation.Kind.TORN_CONTENT;
+import static org.quorate.system.files.Attempt.Kind.READ_REGISTER;
+import static org.quorate.system.files.Attempt.Kind.REPLACE;
+import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.Violation.Kind.READ_WENT_BACK;
+import static org.quorate.system.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.system.files.Violation.Kind.SEEN_CHANGE_LOST;
+import static org.quorate.system.files.Violation.Kind.TORN_CONTENT;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -6,10 +6,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.quorate.interop.Deadline;
-import org.quorate.interop.NetworkCut;
-import org.quorate.interop.files.FilesHistory.Isolation;
-import org.quorate.interop.files.Workload.Mode;
+import org.quorate.system.Deadline;
+import org.quorate.system.NetworkCut;
+import org.quorate.system.files.FilesHistory.Isolation;
+import org.quorate.system.files.Workload.Mode;
 
 /** One round of a test: all nodes work on the round's files while the test injects faults. */
 final class Round {

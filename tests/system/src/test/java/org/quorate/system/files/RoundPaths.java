@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 /** The paths in the mount that belong to one round. */
 record RoundPaths(int round) {

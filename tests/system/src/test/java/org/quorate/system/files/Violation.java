@@ -1,4 +1,4 @@
-package org.quorate.interop.files;
+package org.quorate.system.files;
 
 /**
  * A guarantee that a history breaks.

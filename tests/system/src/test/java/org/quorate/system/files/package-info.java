@@ -1,2 +1,2 @@
 /** Histories of the mounted cluster file system while nodes fail, and what they have to satisfy. */
-package org.quorate.interop.files;
+package org.quorate.system.files;

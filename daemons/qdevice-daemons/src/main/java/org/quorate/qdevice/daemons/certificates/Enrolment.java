@@ -1,4 +1,4 @@
-package org.quorate.qnet.certificates;
+package org.quorate.qdevice.daemons.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package org.quorate.qnet.process;
+package org.quorate.qdevice.daemons.process;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package org.quorate.qnet.process;
+package org.quorate.qdevice.daemons.process;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.quorate.qdevice.Connection;
-import org.quorate.qnet.certificates.MessageStream;
-import org.quorate.qnet.certificates.Tls;
+import org.quorate.qdevice.daemons.certificates.MessageStream;
+import org.quorate.qdevice.daemons.certificates.Tls;
 
 /**
  * A {@link Connection} of a {@link Loop}, with a virtual thread for each direction. The reader waits until its message is handled, so it holds one

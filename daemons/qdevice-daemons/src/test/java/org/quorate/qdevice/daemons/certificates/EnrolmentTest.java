@@ -1,4 +1,4 @@
-package org.quorate.qnet.certificates;
+package org.quorate.qdevice.daemons.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.daemons.RunningServer;
 import org.quorate.qdevice.device.DeviceSettings;
 import org.quorate.qdevice.wire.Option;
 import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.TlsMode;
-import org.quorate.qnet.RunningServer;
 
 @Timeout(180)
 class EnrolmentTest {

@@ -1,4 +1,4 @@
-package org.quorate.interop.differential.checker;
+package org.quorate.system.differential.checker;
 
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package org.quorate.interop.differential.checker;
+package org.quorate.system.differential.checker;
 
 /**
  * A ring id as clients are told it.

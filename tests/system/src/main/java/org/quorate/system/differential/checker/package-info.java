@@ -3,6 +3,6 @@
  * the JDK, so that it cannot share a mistake with what it judges.
  */
 @NullMarked
-package org.quorate.interop.differential.checker;
+package org.quorate.system.differential.checker;
 
 import org.jspecify.annotations.NullMarked;
