@@ -17,7 +17,7 @@
     </license>
   </licenses>
 
-  <!-- A module uses only modules above it in this list; docs/architecture.md has the table. -->
+  <!-- A module uses only modules above it in this list; docs/internals/architecture.md has the table. -->
   <modules>
     <module>core/base</module>
     <module>core/config</module>
@@ -30,6 +30,7 @@
     <module>core/simulation</module>
     <module>platform/posix</module>
     <module>platform/ipc</module>
+    <module>platform/host</module>
     <module>platform/runtime</module>
     <module>api/client</module>
     <module>api/embedded</module>
@@ -40,6 +41,7 @@
     <module>ops/diagnosis</module>
     <module>ops/management</module>
     <module>ops/agent</module>
+    <module>ops/tools</module>
     <module>ops/cli</module>
     <module>tests/system</module>
     <module>tests/bench</module>
@@ -102,6 +104,8 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>

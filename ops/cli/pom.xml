@@ -13,6 +13,7 @@
   <name>Quorate cli</name>
   <description>One launcher, many commands.</description>
   <dependencies>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>

@@ -13,6 +13,7 @@
   <name>Quorate management</name>
   <description>A cluster's life: create, join, remove, certificates, addresses.</description>
   <dependencies>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-knet</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-clusterfs</artifactId></dependency>

@@ -11,7 +11,7 @@ import org.quorate.client.replicated.ClusterLock;
  * <p>Lines of the standard input: {@code lock}, {@code unlock}.
  *
  * <pre>
- * docs/examples/run FencedLock
+ * docs/java/examples/run FencedLock
  * </pre>
  */
 final class FencedLock {

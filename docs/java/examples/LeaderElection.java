@@ -6,7 +6,7 @@ import org.quorate.client.Cluster;
  * leadership has a fencing token, so that what the leader acts on can refuse one that does not know yet that it is none.
  *
  * <pre>
- * docs/examples/run LeaderElection
+ * docs/java/examples/run LeaderElection
  * </pre>
  */
 final class LeaderElection {

@@ -10,7 +10,7 @@ import org.quorate.client.replicated.ReplicatedMap;
  * A number that every member has alike. Lines of the standard input are added to it; each change is printed by all members.
  *
  * <pre>
- * docs/examples/run ReplicatedCounter
+ * docs/java/examples/run ReplicatedCounter
  * </pre>
  */
 final class ReplicatedCounter {

@@ -1,5 +1,6 @@
 /** A cluster node inside an application. */
 module org.quorate.embedded {
+    requires org.quorate.host;
     requires transitive org.quorate.client;
     requires org.quorate.runtime;
     requires org.slf4j;

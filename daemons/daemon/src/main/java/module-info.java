@@ -1,5 +1,6 @@
 /** The event loop that drives a node against the real world, its log sinks, and the control socket to reach it. */
 module org.quorate.daemon {
+    requires org.quorate.host;
     requires transitive org.quorate.config;
     requires transitive org.quorate.engine;
     requires org.quorate.ipc;

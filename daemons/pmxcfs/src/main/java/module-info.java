@@ -1,5 +1,6 @@
 /** The cluster file system as a process: the mount, the thread that owns the tree, the groups of the cluster. */
 module org.quorate.pmxcfs {
+    requires org.quorate.host;
     requires transitive org.quorate.base;
     requires transitive org.quorate.clusterfs;
     requires org.quorate.posix;

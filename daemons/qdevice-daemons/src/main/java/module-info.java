@@ -1,5 +1,6 @@
 /** The processes of the quorum device and its server, and their certificates. */
 module org.quorate.qdevice.daemons {
+    requires org.quorate.host;
     requires transitive org.quorate.qdevice;
     requires org.quorate.client;
     requires org.quorate.ipc;

@@ -1,5 +1,6 @@
 /** The HTTPS service on port 8006. */
 module org.quorate.agent {
+    requires org.quorate.host;
     requires org.quorate.base;
     requires org.quorate.posix;
     requires org.quorate.diagnosis;

@@ -1,5 +1,6 @@
 /** One launcher, many commands. */
 module org.quorate.cli {
+    requires org.quorate.host;
     requires org.quorate.daemon;
     requires org.quorate.simulation;
     requires org.quorate.config;

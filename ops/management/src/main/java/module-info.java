@@ -1,5 +1,6 @@
 /** A cluster's life: create, join, remove, certificates, addresses. */
 module org.quorate.management {
+    requires org.quorate.host;
     requires org.quorate.posix;
     requires org.quorate.knet;
     requires org.quorate.clusterfs;

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; see /usr/share/doc/quorate/metrics.md. For the cause and the remedy run 'quorate doctor' on the node.
+# Alert rules for Prometheus; see /usr/share/doc/quorate/reference/metrics.md. For the cause and the remedy run 'quorate doctor' on the node.
 groups:
   - name: quorate
     rules:

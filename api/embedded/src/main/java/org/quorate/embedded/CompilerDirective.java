@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps HotSpot's optimizing compiler from the node's own classes, as {@code bin/compiler.json} does for the daemon. After each change of
- * load it would take a processor for minutes, for which the token then waits (docs/speed.md). The application's classes are left alone.
+ * load it would take a processor for minutes, for which the token then waits (docs/operating/speed.md). The application's classes are left alone.
  */
 final class CompilerDirective {
     /** {@code true} leaves the virtual machine as it is. */

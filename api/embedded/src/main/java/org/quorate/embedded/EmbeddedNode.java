@@ -15,7 +15,7 @@ import org.quorate.client.service.ConnectedCluster;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.engine.Node;
-import org.quorate.runtime.host.LocalMachine;
+import org.quorate.host.LocalMachine;
 
 /**
  * A node of the cluster in this process: the application is a member itself, and no daemon runs here. To the other nodes, Quorate or

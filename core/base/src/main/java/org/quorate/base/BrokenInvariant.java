@@ -3,7 +3,7 @@ package org.quorate.base;
 import java.util.Arrays;
 
 /**
- * The state of a node is what it can never be (docs/architecture.md, Invariants). State has two kinds of checks: {@code check…} is cheap, holds
+ * The state of a node is what it can never be (docs/internals/architecture.md, Invariants). State has two kinds of checks: {@code check…} is cheap, holds
  * whatever the network sends, and stops a real node; {@code audit} may take long or count on honest peers, and is for the simulation.
  */
 public final class BrokenInvariant extends IllegalStateException {

@@ -4,7 +4,7 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.TotemKeys;
 
 /**
- * What a node on knet does about failures before corosync's timeouts would (docs/failures.md).
+ * What a node on knet does about failures before corosync's timeouts would (docs/operating/failures.md).
  *
  * @param fastRecovery whether lost tokens, lost packets and dead links are made up for as soon as they are measured
  * @param fastFailover whether the exit of this node's process is announced to the other nodes

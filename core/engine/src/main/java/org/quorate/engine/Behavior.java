@@ -6,7 +6,7 @@ import org.quorate.config.FailureDetection;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.cmap.Cmap;
 
-/** Which program a node behaves as. A replay needs the behavior of the program that wrote the recording (docs/recording.md). */
+/** Which program a node behaves as. A replay needs the behavior of the program that wrote the recording (docs/operating/recording.md). */
 public enum Behavior {
     /** Recordings of layouts 1 and 2: failures are found by timeouts alone, whatever the configuration says. */
     LAYOUT_2,

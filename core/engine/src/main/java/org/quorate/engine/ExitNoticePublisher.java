@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.base.RandomSource;
 import org.quorate.totem.Totem;
 
-/** Hands the machine a new exit notice whenever the ring, the links or the key have changed (docs/failures.md#crashed). */
+/** Hands the machine a new exit notice whenever the ring, the links or the key have changed (docs/operating/failures.md#crashed). */
 final class ExitNoticePublisher {
     private final KnetNetwork network;
     private final Totem totem;

@@ -34,7 +34,7 @@ public interface NodeOutputs extends DatagramSender {
     void openLinks(ClusterConfiguration configuration);
 
     /**
-     * The datagrams that the machine sends, in this order, if this process exits from now on (docs/failures.md#crashed). They replace all
+     * The datagrams that the machine sends, in this order, if this process exits from now on (docs/operating/failures.md#crashed). They replace all
      * earlier ones; an empty list means that nothing is to be sent. They must never be sent while the process lives. If nobody sends them, the
      * other nodes find the exit by their timeouts.
      */

@@ -11,7 +11,7 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PingPacket;
 
 /**
- * Packs the exit notice into datagrams ahead of time (docs/failures.md#crashed). Nobody knows which sequence number the process will have
+ * Packs the exit notice into datagrams ahead of time (docs/operating/failures.md#crashed). Nobody knows which sequence number the process will have
  * reached when it dies. So a ping with number 0 goes first, as after a restart, which empties the receiver's duplicate window (spec 10
  * §6.4). The window then drops the repeats of the notice.
  */

@@ -8,7 +8,7 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Pings beyond those of the heartbeat (docs/failures.md). One that is not answered in time is sent again, so that a link is judged by its
+ * Pings beyond those of the heartbeat (docs/operating/failures.md). One that is not answered in time is sent again, so that a link is judged by its
  * silence and not by two lost pongs. A link that stays silent while another one of its host answers is bypassed, long before it is down.
  * Peers only ever see pings, and answer them as any.
  */

@@ -8,7 +8,7 @@ import org.quorate.knet.packet.Protocol;
 
 /**
  * The leases of {@code totem.silence_timeout}, carried by pings and pongs. A lease is one member's guarantee to another that it will not put a
- * ring without the holder into service before the lease ends. This class keeps the times; the quorum service acts on them. docs/failures.md has
+ * ring without the holder into service before the lease ends. This class keeps the times; the quorum service acts on them. docs/operating/failures.md has
  * the safety argument.
  *
  * <p>All times are in ns on the node's monotonic clock. Node ids that are not configured are ignored.

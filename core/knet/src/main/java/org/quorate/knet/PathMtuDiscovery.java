@@ -193,7 +193,7 @@ final class PathMtuDiscovery {
 
     /**
      * A few lost probes look like a path that carries next to nothing, and such a link gets no data. So it does not wait a whole interval for
-     * its next search (docs/differences.md 24). A path that really is so narrow is asked less and less often.
+     * its next search (docs/operating/differences.md 24). A path that really is so narrow is asked less and less often.
      */
     private long pauseNanos(Link link) {
         return link.validMtu || manualMtu != 0

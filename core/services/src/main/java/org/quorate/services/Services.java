@@ -76,7 +76,7 @@ public final class Services implements TotemListener {
 
     /**
      * @param allowUnsafeQuorum accept quorum configurations with which two partitions can be quorate at once, as the original
-     *     does (docs/differences.md 1)
+     *     does (docs/operating/differences.md 1)
      */
     public Services(
             int localNodeId,

@@ -18,7 +18,7 @@ import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Liveness;
 
-/** The guarantees of docs/failures.md where an exit notice or a lease meets a second fault or a quorum option. */
+/** The guarantees of docs/operating/failures.md where an exit notice or a lease meets a second fault or a quorum option. */
 class CombinedFaultsTest {
     private static final long MS = 1_000_000;
     private static final String LEASE = "silence_timeout: 1200";

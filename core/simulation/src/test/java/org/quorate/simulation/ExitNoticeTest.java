@@ -17,7 +17,7 @@ import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** What proves a crash and what does not (docs/failures.md#crashed), at default timeouts and in virtual time. */
+/** What proves a crash and what does not (docs/operating/failures.md#crashed), at default timeouts and in virtual time. */
 class ExitNoticeTest {
     private static final long MS = 1_000_000;
     private static final ClusterPlan THREE = ClusterPlan.ofNodes(3);

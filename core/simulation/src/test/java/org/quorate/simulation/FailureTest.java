@@ -17,7 +17,7 @@ import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** What docs/failures.md promises, at default timeouts and in virtual time. */
+/** What docs/operating/failures.md promises, at default timeouts and in virtual time. */
 class FailureTest {
     private static final long MS = 1_000_000;
     private static final int TIMES = 20;

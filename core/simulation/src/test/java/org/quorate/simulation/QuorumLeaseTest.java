@@ -18,7 +18,7 @@ import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** One-way faults and {@code silence_timeout} (docs/failures.md). In every test the invariants check that no two sides report quorum at once. */
+/** One-way faults and {@code silence_timeout} (docs/operating/failures.md). In every test the invariants check that no two sides report quorum at once. */
 class QuorumLeaseTest {
     private static final long MS = 1_000_000;
     private static final int TIMES = 6;

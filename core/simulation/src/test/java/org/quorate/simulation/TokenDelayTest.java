@@ -14,7 +14,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** The token waits a moment for the file system, and that costs no guarantee (docs/speed.md). */
+/** The token waits a moment for the file system, and that costs no guarantee (docs/operating/speed.md). */
 class TokenDelayTest {
     private static final byte[] CHANGE = {0, 0};
     private static final byte[] ACK = {0x02, 0x51};

@@ -6,7 +6,7 @@ import org.quorate.totem.wire.MembJoin;
 
 /**
  * Whether all members are Quorate nodes that go by what they measure. They mark their joins in a byte that corosync sends as 0 and never
- * reads (docs/speed.md). Only speed depends on it: a mark that is missed, or forged, does no harm.
+ * reads (docs/operating/speed.md). Only speed depends on it: a mark that is missed, or forged, does no harm.
  */
 final class Kin {
     private final RingState ring;

@@ -7,7 +7,7 @@ import org.quorate.base.time.Timers;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * When a visit waits for more messages (docs/speed.md). A client that sends its next message when the last has come back would wait a
+ * When a visit waits for more messages (docs/operating/speed.md). A client that sends its next message when the last has come back would wait a
  * rotation for each, in which nobody else has anything to send. It is off by default, because a node that is cut off while it
  * lingers delivers a whole chain of such messages to itself.
  */

@@ -3,7 +3,7 @@ package org.quorate.totem;
 import org.quorate.totem.wire.McastMessage;
 
 /**
- * How much the ring loses, and how large packets may be then (docs/failures.md). A packet is sent again as a whole if one of its datagrams
+ * How much the ring loses, and how large packets may be then (docs/operating/failures.md). A packet is sent again as a whole if one of its datagrams
  * is missing at one member: at 5 % loss only one in eleven of 64 KiB arrives. Each member chooses the size of its own packets.
  */
 final class LossGauge {

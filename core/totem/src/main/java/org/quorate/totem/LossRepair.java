@@ -1,6 +1,6 @@
 package org.quorate.totem;
 
-/** What a transport must be able to do for a ring that goes by what it measures (docs/failures.md). */
+/** What a transport must be able to do for a ring that goes by what it measures (docs/operating/failures.md). */
 public interface LossRepair {
     /**
      * Sends the last {@link TotemTransport#unicast} again so that a member that has it does not see it twice. A token that it saw twice would

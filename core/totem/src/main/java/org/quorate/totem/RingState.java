@@ -37,7 +37,7 @@ final class RingState {
 
     /**
      * This GATHER or COMMIT has no cause but exit notices. It has no timeout of its own: the token timeout of the installed ring runs on,
-     * and whatever would have made that ring gather undoes it (docs/failures.md#crashed).
+     * and whatever would have made that ring gather undoes it (docs/operating/failures.md#crashed).
      */
     boolean isTentative;
 

@@ -7,7 +7,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Lets an arriving token wait a moment for the local file system (docs/speed.md). Its acknowledgement of a change, and the change that follows
+ * Lets an arriving token wait a moment for the local file system (docs/operating/speed.md). Its acknowledgement of a change, and the change that follows
  * a commit, usually come just after the token has left, and would each wait for a rotation.
  *
  * <p>The token waits before its visit begins. So the protocol cannot tell the wait from a slower network, and every guarantee holds as it does

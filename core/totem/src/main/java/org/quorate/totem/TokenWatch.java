@@ -4,7 +4,7 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Repeats the token when it has not come round in twice the usual time (docs/failures.md). Nobody knows whose token was lost, so every member
+ * Repeats the token when it has not come round in twice the usual time (docs/operating/failures.md). Nobody knows whose token was lost, so every member
  * repeats its own. The ring's timers run beside this as they always do, and alone decide that a token is lost for good.
  */
 final class TokenWatch {

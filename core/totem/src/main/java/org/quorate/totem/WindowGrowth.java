@@ -8,7 +8,7 @@ import org.quorate.totem.queue.SortQueue;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Lets several small packets share a place in the window (docs/speed.md). Under loss packets are cut to one datagram, and a window that
+ * Lets several small packets share a place in the window (docs/operating/speed.md). Under loss packets are cut to one datagram, and a window that
  * counted each would carry a 46th of its bytes. A rotation never has more bytes than the window in full packets, nor does the token count more.
  */
 final class WindowGrowth {

@@ -14,7 +14,7 @@ import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
 
-/** What a ring of Quorate nodes does, and no other (docs/speed.md). */
+/** What a ring of Quorate nodes does, and no other (docs/operating/speed.md). */
 class KinTest {
     private static final int MAX_MESSAGES = 17;
 

@@ -23,6 +23,7 @@ import org.quorate.daemon.log.LogSinks;
 import org.quorate.daemon.log.Timestamps;
 import org.quorate.engine.Node;
 import org.quorate.engine.recording.HostRecorder;
+import org.quorate.host.LocalMachine;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.ProcessSignal;
@@ -30,7 +31,6 @@ import org.quorate.posix.event.Signals;
 import org.quorate.posix.file.LockFile;
 import org.quorate.posix.local.Syslog;
 import org.quorate.posix.process.Session;
-import org.quorate.runtime.host.LocalMachine;
 import org.quorate.runtime.host.StateDirectory;
 
 /** The cluster daemon: from the command line to its exit status (spec 50 §2, §22). */

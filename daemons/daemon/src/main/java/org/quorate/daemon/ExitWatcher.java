@@ -22,7 +22,7 @@ import org.quorate.posix.file.ExclusiveLock;
 import org.quorate.runtime.net.LinkSockets;
 
 /**
- * Keeps the exit notice in a file, and starts the process that sends it when this one has exited (docs/failures.md#crashed).
+ * Keeps the exit notice in a file, and starts the process that sends it when this one has exited (docs/operating/failures.md#crashed).
  *
  * <p>The file lies beside the pid file and has mode 0600, for whoever can read it can evict this node. It has a line for each datagram: the
  * local socket address, the peer's and the datagram, each in hexadecimal. Each process makes a new file and locks it with flock(2) before it

@@ -4,7 +4,7 @@ import java.util.concurrent.Callable;
 import org.quorate.cli.report.AuditText;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.daemon.StartProspect;
-import org.quorate.runtime.host.LocalMachine;
+import org.quorate.host.LocalMachine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

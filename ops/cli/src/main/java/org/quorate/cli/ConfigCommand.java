@@ -7,7 +7,7 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
 import org.quorate.config.key.EffectiveValue;
-import org.quorate.runtime.host.LocalMachine;
+import org.quorate.host.LocalMachine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -5,7 +5,7 @@ import org.quorate.cli.report.DiffText;
 import org.quorate.config.audit.ConfigurationDiff;
 import org.quorate.daemon.StartProspect;
 import org.quorate.diagnosis.fact.Words;
-import org.quorate.runtime.host.LocalMachine;
+import org.quorate.host.LocalMachine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -1,6 +1,6 @@
 package org.quorate.cli;
 
-/** Exit statuses of {@code quorate}; the table for operators is in docs/exit-codes.md. */
+/** Exit statuses of {@code quorate}; the table for operators is in docs/reference/exit-codes.md. */
 final class ExitCode {
     static final int OK = 0;
     static final int ERROR = 1;

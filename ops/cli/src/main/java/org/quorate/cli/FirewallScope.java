@@ -7,10 +7,10 @@ import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.config.audit.Problem;
 import org.quorate.config.audit.Rehearsal;
 import org.quorate.diagnosis.fact.Words;
+import org.quorate.host.LocalMachine;
 import org.quorate.management.Subnet;
 import org.quorate.management.firewall.AllowList;
 import org.quorate.management.firewall.Port;
-import org.quorate.runtime.host.LocalMachine;
 import picocli.CommandLine.Option;
 
 /** Options of {@code quorate firewall} that say which ports are guarded, and for whom. */

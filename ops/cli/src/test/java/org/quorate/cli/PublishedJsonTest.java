@@ -41,7 +41,7 @@ import org.quorate.management.firewall.Dialect;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
-/** What the commands print, docs/schema and docs/json.md have the same members. */
+/** What the commands print, docs/reference/schema and docs/reference/json.md have the same members. */
 final class PublishedJsonTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -60,7 +60,7 @@ final class PublishedJsonTest {
         addWhatNeedsMoreThanADaemon();
         addWhatNeedsASickCluster();
 
-        try (Stream<Path> schemas = Files.list(Path.of("../../docs/schema"))) {
+        try (Stream<Path> schemas = Files.list(Path.of("../../docs/reference/schema"))) {
             assertThat(schemas.map(file -> file.getFileName().toString().replace(".json", "")))
                     .containsExactlyInAnyOrderElementsOf(printed.keySet());
         }
@@ -70,25 +70,27 @@ final class PublishedJsonTest {
     }
 
     private static void compare(String name, List<JsonNode> documents) throws IOException {
-        JsonNode schema = JSON.readTree(Files.readString(Path.of("../../docs/schema", name + ".json")));
+        JsonNode schema = JSON.readTree(Files.readString(Path.of("../../docs/reference/schema", name + ".json")));
         Set<String> members = JsonMembers.close(schema, "");
         var validator = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(schema);
         Set<String> seen = new TreeSet<>();
         for (JsonNode document : documents) {
             assertThat(validator.validate(document))
-                    .as("%s against docs/schema", name)
+                    .as("%s against docs/reference/schema", name)
                     .isEmpty();
             seen.addAll(JsonMembers.of(document).keySet());
         }
         assertThat(seen).as("members of %s that this test gets printed", name).containsAll(members);
 
-        String manual = Files.readString(Path.of("../../docs/json.md"));
+        String manual = Files.readString(Path.of("../../docs/reference/json.md"));
         assertThat(manual).contains("## " + name + ", version 1");
         String section = manual.substring(manual.indexOf("## " + name + ",")).split("\n## ")[0];
         members.removeAll(Set.of(".schema", ".version"));
         for (String member : members) {
-            assertThat(section).as("docs/json.md").containsPattern("[`.]" + member.replaceAll(".*\\.", "") + "[`.\\[]");
+            assertThat(section)
+                    .as("docs/reference/json.md")
+                    .containsPattern("[`.]" + member.replaceAll(".*\\.", "") + "[`.\\[]");
         }
     }
 

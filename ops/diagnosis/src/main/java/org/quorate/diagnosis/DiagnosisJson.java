@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.history.Story;
 
-/** The documents {@code quorate.doctor} and {@code quorate.history} (docs/json.md). */
+/** The documents {@code quorate.doctor} and {@code quorate.history} (docs/reference/json.md). */
 public final class DiagnosisJson {
     private DiagnosisJson() {}
 

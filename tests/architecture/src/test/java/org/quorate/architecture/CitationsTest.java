@@ -24,12 +24,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * What comments and pages cite is there: {@code spec 20 §5.4} is a section of the page in docs/protocol that begins with 20, {@code
- * docs/differences.md 3} a row of that page.
+ * What comments and pages cite is there: {@code spec 20 §5.4} is a section of the page in docs/internals/protocol that begins with 20, {@code
+ * docs/operating/differences.md 3} a row of that page.
  */
 class CitationsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Path PROTOCOL = ROOT.resolve("docs/protocol");
+    private static final Path PROTOCOL = ROOT.resolve("docs/internals/protocol");
 
     private static final Set<String> NOT_OURS = Set.of(".git", "target", "dist", "vectors");
     private static final Pattern MAY_CITE = Pattern.compile(".*\\.(java|md|sh|c|txt)|[a-z]+");
@@ -133,7 +133,7 @@ class CitationsTest {
 
     @Test
     void differencesAreThere() {
-        Set<String> rows = anchors(ROOT.resolve("docs/differences.md"));
+        Set<String> rows = anchors(ROOT.resolve("docs/operating/differences.md"));
         List<String> missing = new ArrayList<>();
         TEXTS.forEach((file, text) -> {
             for (String number : all(DIFFERENCE, LINE_BREAK.matcher(text).replaceAll(" "))) {
@@ -147,7 +147,7 @@ class CitationsTest {
 
     @Test
     void differencesAreNumberedWithoutGapsOrRepeats() throws IOException {
-        List<Integer> rows = all(ANCHOR, Files.readString(ROOT.resolve("docs/differences.md"))).stream()
+        List<Integer> rows = all(ANCHOR, Files.readString(ROOT.resolve("docs/operating/differences.md"))).stream()
                 .map(Integer::valueOf)
                 .sorted()
                 .toList();

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the rules of docs/architecture.md: pure rooms stay pure, native calls stay in one module, arrows only go up. */
+/** Keeps the rules of docs/internals/architecture.md: pure rooms stay pure, native calls stay in one module, arrows only go up. */
 class HouseWallsTest {
     private static final String[] PURE = {
         "org.quorate.base..",
@@ -122,11 +122,11 @@ class HouseWallsTest {
                 .because("every native call is in posix"));
     }
 
-    /** The table of docs/architecture.md: each module with those that it may use. */
+    /** The table of docs/internals/architecture.md: each module with those that it may use. */
     private static Map<String, List<String>> rooms() throws IOException {
         Map<String, List<String>> rooms = new LinkedHashMap<>();
         Matcher row = Pattern.compile("(?m)^\\| `([a-z]+)` \\|.*\\| ([a-z, ]+) \\|$")
-                .matcher(Files.readString(Path.of("../../docs/architecture.md")));
+                .matcher(Files.readString(Path.of("../../docs/internals/architecture.md")));
         while (row.find()) {
             rooms.put(
                     row.group(1),

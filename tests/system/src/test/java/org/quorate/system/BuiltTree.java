@@ -49,7 +49,7 @@ final class BuiltTree {
             String name = module.descriptor().name() + (Files.isDirectory(classes) ? "" : ".jar");
             copy(classes, root.resolve("dist/lib").resolve(name));
         }
-        copy(SOURCES.resolve("docs/examples"), root.resolve("docs/examples"));
+        copy(SOURCES.resolve("docs/java/examples"), root.resolve("docs/java/examples"));
         copy(SOURCES.resolve("bin"), root.resolve("bin"));
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One server has 1000 clusters, and all of them again after it was killed. Prints the figures of docs/qdevice.md. */
+/** One server has 1000 clusters, and all of them again after it was killed. Prints the figures of docs/operating/qdevice.md. */
 class DeviceCrowdTest extends InteropTest {
     @Test
     void inClear(@TempDir Path work) throws IOException {

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A program of docs/examples as a local client of a node. */
+/** A program of docs/java/examples as a local client of a node. */
 final class ExampleProcess implements AutoCloseable {
-    private static final Path EXAMPLES = Path.of("../..", "docs", "examples");
+    private static final Path EXAMPLES = Path.of("../..", "docs", "java", "examples");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ClientProcess process;
@@ -30,9 +30,9 @@ final class ExampleProcess implements AutoCloseable {
                 ClientProcess.start(new ProcessBuilder(node.beside(JavaCommand.of(source))).redirectErrorStream(true)));
     }
 
-    /** By {@code docs/examples/run} of a source tree that has been built. */
+    /** By {@code docs/java/examples/run} of a source tree that has been built. */
     static ExampleProcess startByScript(ClusterNode node, Path root, String name) {
-        String run = root.resolve("docs/examples/run").toString();
+        String run = root.resolve("docs/java/examples/run").toString();
         return new ExampleProcess(
                 name + " at " + node + " by " + run,
                 ClientProcess.start(new ProcessBuilder(node.beside(List.of(run, name))).redirectErrorStream(true)));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.client.FencingToken;
 
-/** The examples of docs/examples do what they are said to do, on a ring of both kinds. */
+/** The examples of docs/java/examples do what they are said to do, on a ring of both kinds. */
 class ExamplesTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
 
@@ -135,10 +135,11 @@ class ExamplesTest extends InteropTest {
                 counter.tell("5");
                 counter.await("5");
             }
-            Command.Outcome unknown = node.run(root.resolve("docs/examples/run").toString(), "NoExample");
+            Command.Outcome unknown =
+                    node.run(root.resolve("docs/java/examples/run").toString(), "NoExample");
             assertThat(unknown.exit()).isEqualTo(64);
             assertThat(unknown.stderr())
-                    .isEqualTo("usage: docs/examples/run ReplicatedCounter|LeaderElection|FencedLock\n");
+                    .isEqualTo("usage: docs/java/examples/run ReplicatedCounter|LeaderElection|FencedLock\n");
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The exit notice of docs/failures.md on real processes. Node 3 is the one that exits. The token timeout is longer than any wait here, so a
+ * The exit notice of docs/operating/failures.md on real processes. Node 3 is the one that exits. The token timeout is longer than any wait here, so a
  * ring without node 3 can only come from its notice.
  */
 class ExitNoticeTest extends InteropTest {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What docs/failures.md promises, with a real kernel and beside corosync. The token timeout is longer than any wait here, so whatever happens
+ * What docs/operating/failures.md promises, with a real kernel and beside corosync. The token timeout is longer than any wait here, so whatever happens
  * in time has happened without it.
  */
 class FailoverTest extends InteropTest {

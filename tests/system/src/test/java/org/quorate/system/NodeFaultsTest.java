@@ -126,7 +126,7 @@ class NodeFaultsTest extends InteropTest {
     }
 
     /**
-     * What nodes 1 and 2 sent. Of node 3's messages just after the merge corosync may drop some that Quorate delivers (docs/simulation.md, "One
+     * What nodes 1 and 2 sent. Of node 3's messages just after the merge corosync may drop some that Quorate delivers (docs/internals/simulation.md, "One
      * ring of both").
      */
     private static List<String> ofMajority(CpgClient client) {

@@ -277,7 +277,7 @@ class ThreeMachinesTest extends MachineStory {
         three.output("pvecm leave --yes && systemctl enable --now corosync-qnetd");
         String setup =
                 typed(three.output("quorate qnetd invite testcluster").strip()) + "pvecm qdevice setup --invite -";
-        assertThat(Files.readString(Path.of("../../docs/qdevice.md")))
+        assertThat(Files.readString(Path.of("../../docs/operating/qdevice.md")))
                 .contains(one.output(setup).replace(": \n", ":\n"));
         assertThat(two.output("pvecm qdevice status")).contains("State:\t\t\tConnected");
         assertThat(three.output("corosync-qnetd-tool -lv | grep -c 'client certificate verified'"))
@@ -290,13 +290,13 @@ class ThreeMachinesTest extends MachineStory {
         assertGoesOnWithout(one, two);
     }
 
-    /** docs/pvecm.md shows this output. */
+    /** docs/operating/pvecm.md shows this output. */
     private static void assertInTheManual(String output) throws IOException {
         UnaryOperator<String> steady = text -> text.replaceAll(
                         "(?m)(?<=^Date:|^Ring ID:|^Config Version:|fingerprint is|/backup/config-).*|(?<=: |\\? )yes$| +$",
                         "")
                 .replaceAll("(?m) +$", "");
-        assertThat(steady.apply(Files.readString(Path.of("../../docs/pvecm.md"))))
+        assertThat(steady.apply(Files.readString(Path.of("../../docs/operating/pvecm.md"))))
                 .contains(steady.apply(output));
     }
 }

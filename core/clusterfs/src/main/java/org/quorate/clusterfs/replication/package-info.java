@@ -10,8 +10,8 @@
  * <p>Some things are done otherwise than by the original, on the same wire:
  * <ul>
  *   <li>A member sends nothing of its own between a change of the members and the end of the exchange, so that no two members
- *       order its message differently, and trees are verified when the exchange has ended (docs/differences.md 16).
- *   <li>A caller is answered within bounded time, with a line that names who keeps it waiting (docs/differences.md 14).
+ *       order its message differently, and trees are verified when the exchange has ended (docs/operating/differences.md 16).
+ *   <li>A caller is answered within bounded time, with a line that names who keeps it waiting (docs/operating/differences.md 14).
  *   <li>On demand, writes wait for so many members that they would be quorate among themselves, and are acknowledged only by so many ({@link
  *       org.quorate.clusterfs.replication.Quorum#holdsWith}).
  *   <li>A message that was held back is not sent again if somebody who has left may have applied it.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * (spec 60 §4.7).
  *
  * <p>It answers itself what harms a real node: a rename onto itself, a rename over an empty directory that cannot be done, growing
- * an empty file by truncate (docs/differences.md 15). What it knows may be old by the time the group delivers; then every node still
+ * an empty file by truncate (docs/operating/differences.md 15). What it knows may be old by the time the group delivers; then every node still
  * comes to the same tree.
  */
 public final class Admission {

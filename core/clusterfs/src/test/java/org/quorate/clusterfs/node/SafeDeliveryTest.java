@@ -21,7 +21,7 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** The guarantees of docs/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
+/** The guarantees of docs/operating/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
 class SafeDeliveryTest {
     private final List<Result> results = new ArrayList<>();
     private OrderedGroup group;

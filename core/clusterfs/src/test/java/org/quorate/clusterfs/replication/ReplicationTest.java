@@ -64,7 +64,7 @@ class ReplicationTest {
                 .isEqualTo(2);
     }
 
-    /** docs/differences.md 14: with the original, writers on all nodes wait for ever. */
+    /** docs/operating/differences.md 14: with the original, writers on all nodes wait for ever. */
     @Test
     void aSilentMemberDoesNotHoldCallersForEver() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);
@@ -434,7 +434,7 @@ class ReplicationTest {
         return new Message.Exchange(type, Group.DCDB.protocolVersion(), 3000, epoch, body).encode();
     }
 
-    /** docs/differences.md 14: with the original, callers hang and cannot be killed. */
+    /** docs/operating/differences.md 14: with the original, callers hang and cannot be killed. */
     @Test
     void aNewerProtocolEndsTheServiceWithAnAnswerForEveryCaller() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);
@@ -467,14 +467,14 @@ class ReplicationTest {
         assertEqual(group);
     }
 
-    /** docs/differences.md 16: after each exchange the trees are compared whole, and who differs takes the leader's. */
+    /** docs/operating/differences.md 16: after each exchange the trees are compared whole, and who differs takes the leader's. */
     @Test
     void treesAreVerifiedWhenAnExchangeEnds() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);
         assertThat(group.node(3).lines.getLast()).isEqualTo("notice: data verification successful");
     }
 
-    /** docs/differences.md 16: without a pause. */
+    /** docs/operating/differences.md 16: without a pause. */
     @Test
     void whoDiffersIsMadeEqualAtOnce() throws Exception {
         Settings often = new Settings(4, true, 5, 30);

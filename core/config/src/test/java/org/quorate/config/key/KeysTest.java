@@ -16,7 +16,7 @@ import org.quorate.config.logging.LogSettings;
 import org.quorate.config.logging.LoggingConfiguration;
 
 class KeysTest {
-    private static final Path MANUAL = Path.of("../../docs/keys.md");
+    private static final Path MANUAL = Path.of("../../docs/reference/keys.md");
 
     @Test
     void theManualIsWhatTheDescriptionsSay() throws IOException {

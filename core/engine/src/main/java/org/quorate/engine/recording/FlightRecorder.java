@@ -17,7 +17,7 @@ import org.quorate.knet.crypto.PacketProtection;
 
 /**
  * Keeps a node's inputs in a bounded memory, so that what it did can be told, and run again as long as its start is among them.
- * Datagrams are kept as the packets that were in them; keys never (docs/recording.md). Belongs to the node's thread.
+ * Datagrams are kept as the packets that were in them; keys never (docs/operating/recording.md). Belongs to the node's thread.
  */
 public final class FlightRecorder implements InputRecorder {
     private static final int NO_INPUT = 0;

@@ -62,7 +62,7 @@ public final class Recording {
         return reason;
     }
 
-    /** Whether what applications said is in it, or zeros of the same length (docs/recording.md). */
+    /** Whether what applications said is in it, or zeros of the same length (docs/operating/recording.md). */
     public boolean hasPayloads() {
         return payloads;
     }

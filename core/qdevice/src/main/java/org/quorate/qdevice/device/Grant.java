@@ -8,7 +8,7 @@ import org.quorate.qdevice.wire.Vote;
 
 /**
  * One server's vote for this node, and when it may be cast. A server gives the vote to one partition at a time, but cannot take it from a node that
- * it does not reach. Two rules close that gap (docs/differences.md 30):
+ * it does not reach. Two rules close that gap (docs/operating/differences.md 30):
  *
  * <ul>
  *   <li>the <em>lease</em>: a vote runs out unless the server goes on answering;

@@ -12,7 +12,7 @@ import org.quorate.qdevice.wire.Vote;
 
 /**
  * An algorithm that answers each client by itself and takes no vote back. With the original two partitions can thus have the vote. Here the one
- * that has it keeps it (docs/differences.md 31).
+ * that has it keeps it (docs/operating/differences.md 31).
  */
 abstract class OneByOneArbiter extends Arbiter {
     /** What the rules gave each client last. One that is missing is a newcomer. */

@@ -2,7 +2,7 @@ package org.quorate.services.framework;
 
 /**
  * The leases that the members of a ring grant each other under {@code totem.silence_timeout}, and the two membership changes that follow from
- * them (docs/failures.md). Times are in ns on the node's clock. The defaults are those of a transport without leases.
+ * them (docs/operating/failures.md). Times are in ns on the node's clock. The defaults are those of a transport without leases.
  */
 public interface MemberLeases {
     /** No lease is ever granted or needed. */

@@ -43,7 +43,7 @@ public interface ServiceHost {
 
     /**
      * Re-reads this node's corosync.conf at this point of the message order and applies it: a transaction, all or nothing (spec
-     * 30 §6.2 steps 2 and 4 to 7, docs/differences.md 10). The caller keeps {@code config.reload_in_progress}, {@code
+     * 30 §6.2 steps 2 and 4 to 7, docs/operating/differences.md 10). The caller keeps {@code config.reload_in_progress}, {@code
      * config.totemconfig_reload_in_progress} and {@code config.reload_status}.
      *
      * @return {@link StatusCode#OK} or {@link StatusCode#INVALID_PARAM}; errors are logged

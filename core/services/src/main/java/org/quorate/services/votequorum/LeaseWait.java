@@ -8,7 +8,7 @@ import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.SyncPrecondition;
 
 /**
- * The grantor's half of the quorum lease (docs/failures.md): a new ring is not synchronised while a node outside of it may hold a lease of this
+ * The grantor's half of the quorum lease (docs/operating/failures.md): a new ring is not synchronised while a node outside of it may hold a lease of this
  * node. That holds however the ring came about, so safety does not depend on whose failed list was believed.
  */
 final class LeaseWait implements SyncPrecondition {

@@ -255,7 +255,7 @@ final class QuorumConfiguration {
     }
 
     /**
-     * Combinations with which both halves of a cluster can be quorate (docs/differences.md 1): refused at start, at run time two_node
+     * Combinations with which both halves of a cluster can be quorate (docs/operating/differences.md 1): refused at start, at run time two_node
      * is not taken over.
      *
      * @return why the service must not start, or {@code null}

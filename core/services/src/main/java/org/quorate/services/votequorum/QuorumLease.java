@@ -11,7 +11,7 @@ import org.quorate.services.framework.NodeLists;
 import org.quorate.services.framework.ServiceChannel;
 
 /**
- * The holder's half of the quorum lease (docs/failures.md): a node gives up quorum as soon as the nodes from which it holds no lease could form
+ * The holder's half of the quorum lease (docs/operating/failures.md): a node gives up quorum as soon as the nodes from which it holds no lease could form
  * a majority without it. It then leaves its ring. Clients rely on all members of a ring having the same verdict at each message, so a node must
  * not lose quorum alone and stay.
  */

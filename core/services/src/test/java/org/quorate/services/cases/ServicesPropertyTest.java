@@ -52,7 +52,7 @@ class ServicesPropertyTest {
         cluster.partition(groups(then));
         cluster.settle();
         assertThat(quorateRings(cluster))
-                .as("as the original; docs/configuration.md says so")
+                .as("as the original; docs/operating/configuration.md says so")
                 .hasSize(2);
     }
 

@@ -11,7 +11,7 @@ import org.quorate.services.StartResult;
 import org.quorate.services.virtual.ConfigurationLines;
 import org.quorate.services.virtual.VirtualCluster;
 
-/** Configurations that can make two partitions quorate are refused, unless that is asked for (docs/differences.md 1). */
+/** Configurations that can make two partitions quorate are refused, unless that is asked for (docs/operating/differences.md 1). */
 class UnsafeQuorumTest {
     private static StartResult start(boolean allowUnsafe, List<Integer> nodes, List<String> quorum) {
         VirtualCluster cluster = new VirtualCluster();

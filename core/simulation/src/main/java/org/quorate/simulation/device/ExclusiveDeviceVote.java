@@ -14,7 +14,7 @@ import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.invariant.Invariants;
 
 /**
- * The lease of the device's vote (docs/qdevice.md): two partitions without a common node never hold the vote at once, whether it makes them quorate
+ * The lease of the device's vote (docs/operating/qdevice.md): two partitions without a common node never hold the vote at once, whether it makes them quorate
  * or not. A node holds it from a poll that casts it until the node withdraws it or installs another ring. A stopped node holds nothing, and the
  * options that give up a single quorum are not checked.
  */

@@ -9,7 +9,7 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
- * What was acknowledged is kept (docs/guarantees.md): at rest the tree has come about by every change that a caller was told to be done, and
+ * What was acknowledged is kept (docs/operating/guarantees.md): at rest the tree has come about by every change that a caller was told to be done, and
  * files that one worker alone changes have the content that it gave them last. The only exception is that of {@link SingleHistory}.
  */
 final class AcknowledgedWrites {

@@ -345,7 +345,7 @@ final class FileWorker {
         });
     }
 
-    /** What the original breaks on, and what must not be possible (docs/differences.md 15; spec 60 §2.4, §2.6). */
+    /** What the original breaks on, and what must not be possible (docs/operating/differences.md 15; spec 60 §2.4, §2.6). */
     private void harm(int how) {
         KnownFile file = anyFile();
         TreePath path = TreePath.of(file.path());

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * A minority never accepts a write (docs/guarantees.md). The process that acknowledges one takes itself for quorate, and its engine really was
+ * A minority never accepts a write (docs/operating/guarantees.md). The process that acknowledges one takes itself for quorate, and its engine really was
  * quorate when it delivered the write or an acknowledgement of it. If file systems need a majority by themselves, the group has one.
  */
 final class MajorityWrites {

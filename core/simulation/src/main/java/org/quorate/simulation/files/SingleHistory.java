@@ -12,7 +12,7 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
- * No two sides act at once, and nothing that was shown is rolled back (docs/guarantees.md). This is checked whenever a tree changes:
+ * No two sides act at once, and nothing that was shown is rolled back (docs/operating/guarantees.md). This is checked whenever a tree changes:
  *
  * <ul>
  *   <li>A change is applied for the first time only by a quorate group, and only when all its members, or nodes with a majority of the votes, have stored it.

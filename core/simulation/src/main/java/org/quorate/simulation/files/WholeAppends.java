@@ -15,7 +15,7 @@ import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
  * All workers append lines to one file. Whenever an append is acknowledged, and at rest, the file consists of whole lines, none of them twice,
- * and has every line that was acknowledged on the way to this state of the tree (docs/guarantees.md).
+ * and has every line that was acknowledged on the way to this state of the tree (docs/operating/guarantees.md).
  */
 final class WholeAppends {
     static final TreePath FILE = TreePath.of("files/appended");

@@ -8,7 +8,7 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * A healthy majority keeps its quorum (docs/failures.md): if one node of a ring of all can no longer send, receive or both, and nothing else is
+ * A healthy majority keeps its quorum (docs/operating/failures.md): if one node of a ring of all can no longer send, receive or both, and nothing else is
  * wrong, none of the others reports the loss of quorum, not even for a moment.
  */
 final class MajorityKeepsQuorum extends Invariant {

@@ -21,7 +21,7 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * No two sides act at once (docs/failures.md), measured in virtual time. A node is <em>stale</em> while it reports quorum although another node
+ * No two sides act at once (docs/operating/failures.md), measured in virtual time. A node is <em>stale</em> while it reports quorum although another node
  * reports quorum in a later ring without it.
  *
  * <ul>
@@ -204,7 +204,7 @@ final class NoSplitBrain extends Invariant {
                 > Math.max(info.highestExpected(), info.qdeviceVotes() == 0 ? 0 : configured + info.qdeviceVotes());
     }
 
-    /** As with corosync, the verdict on a new ring waits for the quorum device, for at most its {@code sync_timeout} (docs/qdevice.md). */
+    /** As with corosync, the verdict on a new ring waits for the quorum device, for at most its {@code sync_timeout} (docs/operating/qdevice.md). */
     private static long deviceWaitMs(SimulatedNode node) {
         Services services = node.node().services();
         boolean isWaiting = info(node).qdeviceVotes() > 0 && services.gate().isInSync();

@@ -3,7 +3,7 @@ package org.quorate.simulation.invariant;
 import org.quorate.simulation.SimulatedDisk;
 
 /**
- * No node ends by itself: a broken invariant inside a node ends it (docs/architecture.md, Errors), and nothing in a simulated world
+ * No node ends by itself: a broken invariant inside a node ends it (docs/internals/architecture.md, Errors), and nothing in a simulated world
  * is a reason for it but a disk that refuses to keep the node's state (spec 50 §2.1) and an orderly stop.
  */
 final class SoundNodes extends Invariant {

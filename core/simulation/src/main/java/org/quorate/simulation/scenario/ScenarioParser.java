@@ -11,7 +11,7 @@ import org.quorate.simulation.scenario.LineReader.NodeNumbers;
 
 /**
  * Reads a script: lines that describe the cluster, then lines {@code at TIME ACTION}; {@code #} begins a comment
- * (docs/simulation.md lists them all).
+ * (docs/internals/simulation.md lists them all).
  */
 public final class ScenarioParser {
     private static final int MAX_LINK = 7;

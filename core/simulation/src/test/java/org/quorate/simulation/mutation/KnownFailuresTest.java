@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What broke clusters before: each scenario fails on a variant of the core that has the bug, by the promise named, and passes on
- * ours. docs/known-failures.md tells the stories.
+ * ours. docs/internals/known-failures.md tells the stories.
  */
 class KnownFailuresTest {
     private static final Path FAILURES = Path.of("src/test/resources/known-failures");

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whether the checkers would notice: each mutation puts a protocol bug into the core, and random faults have to find it within
- * a fixed number of seeds, or the scenario that the mutation brings has to. Prints the table of docs/mutations.md.
+ * a fixed number of seeds, or the scenario that the mutation brings has to. Prints the table of docs/internals/mutations.md.
  */
 class MutationTest {
     private static final long FIRST_SEED = 1;

@@ -26,7 +26,7 @@ public final class MembJoin {
     /** In the header's {@code encapsulated}, which is 0 in corosync's joins. */
     public static final int OF_QUORATE = 'Q';
 
-    /** In the place of {@link #OF_QUORATE} in the joins of a tentative gather, which follows an exit notice (docs/failures.md#crashed). */
+    /** In the place of {@link #OF_QUORATE} in the joins of a tentative gather, which follows an exit notice (docs/operating/failures.md#crashed). */
     public static final int TENTATIVE = 'X';
 
     private static final int SYSTEM_FROM_AT = 13;

@@ -15,7 +15,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
-/** Carries out one request of the JSON protocol. The names of the operations are here and in docs/control-protocol.md. */
+/** Carries out one request of the JSON protocol. The names of the operations are here and in docs/reference/control-protocol.md. */
 final class ControlRequest {
     /** What the node's thread may take before the client is told that it does not answer. */
     static final long NODE_TIMEOUT_MS = 500;

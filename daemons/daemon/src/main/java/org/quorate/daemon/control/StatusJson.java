@@ -18,7 +18,7 @@ import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
 /**
- * The state records as JSON, in both directions: on the control socket and in what {@code --json} prints (docs/json.md). Node
+ * The state records as JSON, in both directions: on the control socket and in what {@code --json} prints (docs/reference/json.md). Node
  * ids are plain numbers 0..4294967295. Decoders ignore members they do not know.
  *
  * <p>Decoders throw {@link IllegalArgumentException} for anything that is missing or has the wrong type.

@@ -6,7 +6,7 @@
  *
  * <p>Protocol: a unix stream socket, mode 0600; one JSON object a line. Request {@code {"id":1,"op":"quorum-status"}}, answer
  * {@code {"id":1,"status":"CS_OK","result":{…}}}, event {@code {"event":"quorum","track":4,…}}. The request {@code cpg-join}
- * switches the connection to length-prefixed binary frames ({@link CpgFrame}). docs/control-protocol.md lists the requests.
+ * switches the connection to length-prefixed binary frames ({@link CpgFrame}). docs/reference/control-protocol.md lists the requests.
  */
 @NullMarked
 package org.quorate.daemon.control;

@@ -9,7 +9,7 @@ import org.quorate.pmxcfs.files.Attributes;
 import org.quorate.posix.Errno;
 
 /**
- * What the kernel has of one node, and how that is called back before a change (docs/architecture.md). The owner of the tree may wait in
+ * What the kernel has of one node, and how that is called back before a change (docs/internals/architecture.md). The owner of the tree may wait in
  * {@link #recall} for readers, so their requests are answered from here by the thread that reads the device.
  */
 final class KernelCopy {

@@ -166,7 +166,7 @@ class MetricsHandlerTest {
 
     @Test
     void theManualHasEveryMetric() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../../docs/metrics.md")).stream()
+        assertThat(Files.readAllLines(Path.of("../../docs/reference/metrics.md")).stream()
                         .filter(line -> line.matches("\\| `(ha_cluster|quorate)_.*")))
                 .containsExactlyInAnyOrderElementsOf(Stream.of(Metric.values())
                         .map(metric -> "| `%s` | %s | %s |"

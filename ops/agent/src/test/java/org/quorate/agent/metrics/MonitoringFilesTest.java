@@ -68,7 +68,7 @@ class MonitoringFilesTest {
 
     @Test
     void theManualHasEveryAlert() throws IOException {
-        assertThat(found("\\| `(Quorate\\w+)` \\|", Path.of("../../docs/metrics.md")))
+        assertThat(found("\\| `(Quorate\\w+)` \\|", Path.of("../../docs/reference/metrics.md")))
                 .isEqualTo(found("alert: (\\w+)", RULES));
     }
 

@@ -7,7 +7,7 @@ import org.quorate.daemon.control.LinkStatus;
 import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.daemon.control.StatusJson;
 
-/** What {@code --json} prints: one object, its schema named and versioned (docs/json.md). */
+/** What {@code --json} prints: one object, its schema named and versioned (docs/reference/json.md). */
 public final class JsonDocument {
     /** Raised when a member changes its meaning or goes away; new members do not raise it. */
     private static final int VERSION = 1;

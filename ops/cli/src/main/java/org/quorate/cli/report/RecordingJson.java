@@ -8,7 +8,7 @@ import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 
-/** What {@code quorate replay --json} prints (docs/json.md). */
+/** What {@code quorate replay --json} prints (docs/reference/json.md). */
 public final class RecordingJson {
     private RecordingJson() {}
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.quorate.cli.report.JsonDocument;
 import org.quorate.simulation.OrderHistory;
 
-/** The timeline as one JSON object, schema {@code quorate.simulation} (docs/json.md). Times are seconds of virtual time. */
+/** The timeline as one JSON object, schema {@code quorate.simulation} (docs/reference/json.md). Times are seconds of virtual time. */
 public final class TimelineJson {
     private TimelineJson() {}
 

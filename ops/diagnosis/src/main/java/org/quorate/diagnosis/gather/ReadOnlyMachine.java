@@ -9,7 +9,7 @@ import org.quorate.config.host.Account;
 import org.quorate.config.host.FileRead;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
-import org.quorate.runtime.host.LocalMachine;
+import org.quorate.host.LocalMachine;
 
 /** This machine for reading a configuration without a trace: no log file is made, and each name is asked for once. */
 public final class ReadOnlyMachine implements HostEnvironment {

@@ -16,12 +16,12 @@ import org.quorate.diagnosis.gather.FactsJson;
 
 /** What holds for every check. */
 class AllChecksTest {
-    private static final Path MANUAL = Path.of("../../docs/findings.md");
+    private static final Path MANUAL = Path.of("../../docs/reference/findings.md");
     private static final String HEAD = """
             # Findings
 
-            What each code of [`quorate doctor`](doctor.md) means. `quorate explain CODE` prints the same. This page is
-            [made from the code](changing.md#add-a-check-of-the-doctor).
+            What each code of [`quorate doctor`](../operating/doctor.md) means. `quorate explain CODE` prints the same. This page is
+            [made from the code](../../CONTRIBUTING.md#add-a-check-of-the-doctor).
             """;
 
     @Test

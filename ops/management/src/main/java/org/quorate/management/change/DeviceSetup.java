@@ -28,7 +28,7 @@ import org.quorate.qdevice.daemons.certificates.SshSetup.Remote;
 import org.quorate.qdevice.device.ServerAddress;
 import org.quorate.qdevice.server.ServerSettings;
 
-/** {@code pvecm qdevice setup} and {@code remove} (spec 70 §1.12; docs/qdevice.md). */
+/** {@code pvecm qdevice setup} and {@code remove} (spec 70 §1.12; docs/operating/qdevice.md). */
 public final class DeviceSetup {
     public static final Signature PARAMETERS = Signature.NONE
             .required("address", ValueFormat.IP)

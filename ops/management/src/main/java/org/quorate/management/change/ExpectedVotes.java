@@ -16,7 +16,7 @@ import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.RingEngine;
 import org.quorate.management.host.ThisMachine;
 
-/** {@code pvecm expected} (docs/differences.md 27). */
+/** {@code pvecm expected} (docs/operating/differences.md 27). */
 public final class ExpectedVotes {
     /** There while fewer votes are expected than the nodes have; holds the votes that were present. */
     private static final Path LOWERED = ThisMachine.RUN.resolve("expected-votes-lowered");

@@ -23,7 +23,7 @@ import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.posix.file.ExclusiveLock;
 
-/** {@code pvecm delnode} (spec 70 §1.7; docs/differences.md 26). The node's entry goes last, so one that was broken off can be run again. */
+/** {@code pvecm delnode} (spec 70 §1.7; docs/operating/differences.md 26). The node's entry goes last, so one that was broken off can be run again. */
 public final class Removal {
     private static final int RING_SECONDS = 60;
 

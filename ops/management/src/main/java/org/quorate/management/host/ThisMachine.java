@@ -16,13 +16,13 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
+import org.quorate.host.LocalMachine;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.Interfaces;
 import org.quorate.posix.net.NameResolver;
-import org.quorate.runtime.host.LocalMachine;
 
 /** The machine's name, its addresses, and where its cluster keeps things. */
 public final class ThisMachine {

@@ -28,7 +28,7 @@ import org.quorate.management.peer.SshPeer;
 import org.quorate.posix.file.DurableFile;
 import org.quorate.posix.file.ExclusiveLock;
 
-/** {@code pvecm add} and {@code pvecm replace} (spec 70 §1.4, §1.5; docs/differences.md 25). */
+/** {@code pvecm add} and {@code pvecm replace} (spec 70 §1.4, §1.5; docs/operating/differences.md 25). */
 public final class Joining {
     private static final int QUORUM_SECONDS = 60;
     /** For other nodes that join, or whose join has to expire. */

@@ -36,7 +36,7 @@ public record Script(String name, Setup setup, List<Phase> phases) {
         phases = List.copyOf(phases);
     }
 
-    /** Reads a script (docs/simulation.md). */
+    /** Reads a script (docs/internals/simulation.md). */
     public static Script parse(String name, String text) throws ScenarioSyntaxException {
         Scenario scenario = ScenarioParser.parse(text);
         List<Phase> phases = new ArrayList<>();

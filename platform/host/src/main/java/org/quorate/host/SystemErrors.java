@@ -1,4 +1,4 @@
-package org.quorate.runtime.host;
+package org.quorate.host;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.quorate</groupId>
+    <artifactId>quorate</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>quorate-tools</artifactId>
+  <name>Quorate tools</name>
+  <description>The tools that are compatible with corosync's, and the senders of SNMP traps and D-Bus signals.</description>
+  <dependencies>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
+  </dependencies>
+</project>

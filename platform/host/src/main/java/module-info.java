@@ -1,0 +1,9 @@
+/** The machine that a program runs on: standard paths, subprocesses, names and accounts. */
+module org.quorate.host {
+    requires transitive org.quorate.base;
+    requires transitive org.quorate.config;
+    requires org.quorate.posix;
+    requires static transitive org.jspecify;
+
+    exports org.quorate.host;
+}

@@ -1,0 +1,35 @@
+package org.quorate.host;
+
+import java.nio.file.Path;
+
+/** The paths that corosync and Proxmox VE use, and that more than one of our programs must agree on. */
+public final class StandardPaths {
+    /** The configuration that the cluster engine reads. */
+    public static final Path COROSYNC_CONF = Path.of("/etc/corosync/corosync.conf");
+
+    /** The key of the ring, unless the configuration names another. */
+    public static final Path AUTHKEY = Path.of("/etc/corosync/authkey");
+
+    /** The state directory of the cluster engine, unless the configuration names another. */
+    public static final Path COROSYNC_STATE = Path.of("/var/lib/corosync");
+
+    /** The directory below which the quorum device keeps its certificates. */
+    public static final Path QDEVICE_HOME = Path.of("/etc/corosync/qdevice");
+
+    /** The mount point of the cluster file system. */
+    public static final Path ETC_PVE = Path.of("/etc/pve");
+
+    /** The directory of the database of the cluster file system. */
+    public static final Path PMXCFS_STATE = Path.of("/var/lib/pve-cluster");
+
+    /** The directory of the files that the cluster file system needs only while it runs. */
+    public static final Path PMXCFS_RUN = Path.of("/run/pve-cluster");
+
+    /** The file that a command locks while it changes the membership of this machine. */
+    public static final Path PVECM_LOCK = Path.of("/var/lock/pvecm.lock");
+
+    /** A directory that exists only if systemd manages this machine. */
+    public static final Path SYSTEMD_MARKER = Path.of("/run/systemd/system");
+
+    private StandardPaths() {}
+}
