@@ -3,12 +3,10 @@ package org.quorate.pmxcfs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.base.IpAddress;
+import org.quorate.host.HostName;
 import org.quorate.posix.net.NameResolver;
 
 /**
@@ -18,8 +16,6 @@ import org.quorate.posix.net.NameResolver;
  * @param address by which others may reach it
  */
 record LocalNode(String name, String address) {
-    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-
     /** As the options say, else as the machine is called (spec 60 §1.3). */
     static LocalNode of(PmxcfsOptions options) throws StartFailure {
         String name = options.nodeName() == null ? machine() : options.nodeName();
@@ -28,7 +24,7 @@ record LocalNode(String name, String address) {
 
     private static String machine() throws StartFailure {
         try {
-            return Files.readString(HOST_NAME, StandardCharsets.UTF_8).strip().split("\\.", 2)[0];
+            return HostName.shortName();
         } catch (IOException e) {
             throw new StartFailure("Unable to read local node name", e);
         }

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,8 +27,6 @@ import org.quorate.posix.process.Accounts;
 
 /** This machine as the configuration sees it. */
 public final class LocalMachine implements HostEnvironment {
-    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-
     private final @Nullable String stateDirectory;
 
     private final @Nullable String localName;
@@ -103,10 +100,15 @@ public final class LocalMachine implements HostEnvironment {
             return localName;
         }
         try {
-            return Files.readString(HOST_NAME, StandardCharsets.UTF_8).strip();
+            return HostName.full();
         } catch (IOException e) {
             return "localhost";
         }
+    }
+
+    /** Returns {@link #hostName} up to its first dot. */
+    public String shortHostName() {
+        return HostName.withoutDomain(hostName());
     }
 
     @Override

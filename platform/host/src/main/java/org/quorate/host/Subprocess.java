@@ -1,53 +1,86 @@
-package org.quorate.posix.process;
+package org.quorate.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs one of the machine's programs to its end. */
 public final class Subprocess {
+    /** The most that a program may print to each of its standard output and its standard error. */
+    public static final int MAX_OUTPUT_BYTES = 16 << 20;
+
     /** More than systemd waits for a unit to stop and to start. */
-    private static final int LIMIT_SECONDS = 300;
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
 
     /** How one ended. */
     public record Ending(int status, byte[] output, String errors) {}
 
+    /** Reports that a program has not exited and closed its output within its timeout. */
+    public static final class TimedOut extends IOException {
+        private final transient List<ProcessHandle> descendants;
+
+        private TimedOut(List<String> words, Duration timeout, List<ProcessHandle> descendants) {
+            super("command '" + String.join(" ", words) + "' has not ended after "
+                    + (timeout.toMillisPart() == 0 ? timeout.toSeconds() + " s" : timeout.toMillis() + " ms"));
+            this.descendants = descendants;
+        }
+
+        /** Returns the descendants that were sent SIGKILL along with the program. One that hangs in the kernel may still be alive. */
+        public List<ProcessHandle> descendants() {
+            return descendants;
+        }
+    }
+
     private Subprocess() {}
 
+    /** Runs a program as {@link #run(ProcessBuilder, byte[], Duration)} does, with a timeout of 300 s. */
     public static Ending run(ProcessBuilder builder, byte[] input) throws IOException {
+        return run(builder, input, DEFAULT_TIMEOUT);
+    }
+
+    /**
+     * Runs a program, writes {@code input} to it and collects what it prints. If this method throws, it has sent SIGKILL to the program and
+     * its descendants. It does not wait for them to die, so it also returns in time if they hang in the kernel.
+     *
+     * @throws TimedOut if the timeout expires first
+     * @throws InterruptedIOException if the calling thread is interrupted
+     * @throws IOException if the program cannot be started, or prints more than {@link #MAX_OUTPUT_BYTES}
+     */
+    public static Ending run(ProcessBuilder builder, byte[] input, Duration timeout) throws IOException {
         List<String> words = builder.command();
+        long deadline = System.nanoTime() + timeout.toNanos();
         Process process = builder.start();
-        try (ExecutorService readers = Executors.newCachedThreadPool()) {
-            try {
-                Future<byte[]> output =
-                        readers.submit(() -> process.getInputStream().readAllBytes());
-                Future<byte[]> errors =
-                        readers.submit(() -> process.getErrorStream().readAllBytes());
-                // one that does not read its input says why by its status
-                Future<Integer> _ = readers.submit(() -> {
-                    try (OutputStream in = process.getOutputStream()) {
-                        in.write(input);
-                        return input.length;
-                    }
-                });
-                if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                    throw new IOException(
-                            "command '" + String.join(" ", words) + "' has not ended after " + LIMIT_SECONDS + " s");
+        try {
+            Future<byte[]> output = start(words, () -> readAll(process.getInputStream(), process));
+            Future<byte[]> errors = start(words, () -> readAll(process.getErrorStream(), process));
+            // A program that does not read its input says why by its status, so a failed write is of no interest.
+            Future<Integer> _ = start(words, () -> {
+                try (OutputStream in = process.getOutputStream()) {
+                    in.write(input);
+                    return input.length;
                 }
-                return new Ending(process.exitValue(), output.get(), new String(errors.get(), UTF_8).strip());
-            } finally {
-                process.destroyForcibly();
+            });
+            if (!process.waitFor(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                throw new TimeoutException();
             }
+            return new Ending(
+                    process.exitValue(), await(output, deadline), new String(await(errors, deadline), UTF_8).strip());
+        } catch (TimeoutException e) {
+            throw new TimedOut(words, timeout, kill(process));
         } catch (InterruptedException e) {
+            kill(process);
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } catch (ExecutionException e) {
@@ -60,5 +93,37 @@ public final class Subprocess {
         ProcessBuilder builder = new ProcessBuilder(words).directory(new File("/"));
         builder.environment().keySet().removeIf(name -> name.equals("NOTIFY_SOCKET") || name.startsWith("WATCHDOG_"));
         return builder;
+    }
+
+    /** Uses a daemon thread, because a pipe stays open for as long as a descendant holds it, and the JVM must not wait for that. */
+    private static <T> Future<T> start(List<String> words, Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(work);
+        Thread.ofPlatform().daemon().name(words.getFirst()).start(task);
+        return task;
+    }
+
+    private static byte[] await(Future<byte[]> reading, long deadline)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        return reading.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
+    private static byte[] readAll(InputStream pipe, Process process) throws IOException {
+        try (pipe) {
+            byte[] bytes = pipe.readNBytes(MAX_OUTPUT_BYTES + 1);
+            if (bytes.length > MAX_OUTPUT_BYTES) {
+                kill(process);
+                throw new IOException("the output exceeds " + (MAX_OUTPUT_BYTES >> 20) + " MiB");
+            }
+            return bytes;
+        }
+    }
+
+    /** Kills by handles, because {@link Process#destroyForcibly} also closes the pipes, which waits for the threads that use them. */
+    private static List<ProcessHandle> kill(Process process) {
+        List<ProcessHandle> descendants =
+                process.isAlive() ? process.descendants().toList() : List.of();
+        process.toHandle().destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
+        return descendants;
     }
 }

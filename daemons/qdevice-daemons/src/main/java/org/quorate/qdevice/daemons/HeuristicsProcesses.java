@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.quorate.base.log.Level;
-import org.quorate.posix.process.Subprocess;
+import org.quorate.host.Subprocess;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.LineLog;
 import org.quorate.qdevice.SettingText;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Given;
 import org.quorate.management.Refusal;
 import org.quorate.management.Subnet;
@@ -20,7 +21,6 @@ import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.Programs;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.posix.net.InterfaceAddress;
-import org.quorate.posix.process.Subprocess;
 
 /** {@code pvecm mtunnel} (spec 70 §1.11). */
 final class MigrationTunnel {

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.Programs;
-import org.quorate.posix.process.Subprocess;
 
 /** The operator who has typed the command. Without a terminal, answers are lines of the standard input. */
 final class Terminal implements Operator {

@@ -22,6 +22,7 @@ import org.quorate.cli.notify.NoticeSource;
 import org.quorate.cli.notify.SystemBus;
 import org.quorate.cli.notify.TrapSender;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.host.HostName;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
 import org.quorate.posix.event.Poll;
@@ -148,7 +149,7 @@ public final class Notifyd {
                 }
             };
             UnaryOperator<String> names = numeric ? UnaryOperator.identity() : environment.names()::nameOf;
-            String host = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+            String host = HostName.full();
             new NoticeSource(access, host, names, outputs::tell, end).start();
             SystemdNotify.fromEnvironment().ready();
             while (failure.get() == null && stop.drain().isEmpty()) {

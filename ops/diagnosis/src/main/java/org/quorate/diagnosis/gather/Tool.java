@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.quorate.posix.process.Subprocess;
+import org.quorate.host.Subprocess;
 
 /** Runs a program of the machine for what it prints. What may hang in the kernel is left to one, for a thread of ours could not be ended. */
 final class Tool {

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.Waiting;
 import org.quorate.posix.file.ExclusiveLock;
-import org.quorate.posix.process.Subprocess;
 
 /**
  * New rules behind a dead man's switch. The way back is a script in a file; a process of its own runs it when the time is over, unless the

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.posix.file.DurableFile;
-import org.quorate.posix.process.Subprocess;
 
 /**
  * What a machine had before it joins or leaves a cluster: its tree, its key and its corosync.conf. They are renamed, which needs no room on the

@@ -3,8 +3,8 @@ package org.quorate.management.host;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Refusal;
-import org.quorate.posix.process.Subprocess;
 
 /** Runs the machine's programs, never through a shell. */
 public final class Programs {

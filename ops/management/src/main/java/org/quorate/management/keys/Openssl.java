@@ -19,11 +19,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.Programs;
 import org.quorate.management.host.ThisMachine;
-import org.quorate.posix.process.Subprocess;
 
 /** Keys and certificates in PEM, by the machine's openssl: Java reads certificates but makes none. */
 public final class Openssl {

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Programs;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.SshKeys;
-import org.quorate.posix.process.Subprocess;
 
 /** A node by root's ssh (spec 70 §1.4.3). The original's requests become its commands; Quorate's own go to {@code pvecm api}. */
 public final class SshPeer implements Peer {

@@ -33,9 +33,9 @@ import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.host.Subprocess;
 import org.quorate.posix.file.DurableFile;
 import org.quorate.posix.process.Accounts;
-import org.quorate.posix.process.Subprocess;
 
 /** A directory with NSS's data bases (spec 80 §5.2). NSS's own programs read and write them, so the originals can use them at any time. */
 public record NssStore(Path directory) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.quorate.posix.process.Subprocess;
+import org.quorate.host.Subprocess;
 import org.quorate.qdevice.StatusLines;
 
 /** The originals' way to their certificates: root's ssh to the server and to each node (spec 80 §5.4, spec 70 §1.12). Either may run the originals. */
