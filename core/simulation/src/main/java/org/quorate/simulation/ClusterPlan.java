@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
+import org.quorate.config.host.DefaultPaths;
 
 /**
  * The corosync.conf of a simulated cluster. Addresses are 10.77+link.0.N, names nodeN; what a real cluster would be configured
  * with is read by the real reader, so derived values and defaults are the product's own.
  */
 public final class ClusterPlan {
-    static final String PATH = "/etc/corosync/corosync.conf";
-    private static final String KEY_PATH = "/etc/corosync/authkey";
+    static final String PATH = DefaultPaths.COROSYNC_CONF;
     static final int KEY_BYTES = 256;
     /** The key is drawn from this, so that equal plans give equal runs. */
     private static final long KEY_SEED = 0x51;
@@ -151,7 +151,7 @@ public final class ClusterPlan {
             }
             List<Integer> listed = nodeLists.get(id);
             String file = listed == null ? corosyncConf() : corosyncConf(listed);
-            Map<String, byte[]> files = Map.of(PATH, file.getBytes(StandardCharsets.UTF_8), KEY_PATH, key);
+            Map<String, byte[]> files = Map.of(PATH, file.getBytes(StandardCharsets.UTF_8), DefaultPaths.AUTHKEY, key);
             all.add(new SimulatedHost(files, "node" + id, own, Map.of()));
         }
         return all;

@@ -16,6 +16,7 @@ import org.quorate.config.cmap.CmapType;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfDocument.Section;
 import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.config.host.DefaultPaths;
 import org.quorate.engine.Node;
 
 /**
@@ -23,7 +24,6 @@ import org.quorate.engine.Node;
  * addresses get one each; a key that the file asks for is made up.
  */
 public final class OperatorCluster {
-    private static final String DEFAULT_KEY = "/etc/corosync/authkey";
     private static final int KEY_BYTES = 256;
 
     private final List<SimulatedHost> hosts;
@@ -87,7 +87,7 @@ public final class OperatorCluster {
     private static String keyFile(Section root) {
         Section totem = root.section("totem");
         String path = totem == null ? null : totem.value("keyfile");
-        return path == null ? DEFAULT_KEY : path;
+        return path == null ? DefaultPaths.AUTHKEY : path;
     }
 
     private static byte[] key() {

@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.Spelling;
+import org.quorate.config.host.DefaultPaths;
 
 /**
  * Command line of the daemon (spec 50 §2) and the options that keep everything it writes in other places than a system-wide
@@ -36,7 +37,7 @@ public record DaemonOptions(
         boolean simulatedFaults,
         boolean detached,
         @Nullable String clientSockets) {
-    public static final String DEFAULT_CONFIGURATION = "/etc/corosync/corosync.conf";
+    public static final String DEFAULT_CONFIGURATION = DefaultPaths.COROSYNC_CONF;
     public static final String DEFAULT_PID_FILE = "/var/run/corosync.pid";
     public static final String DEFAULT_CONTROL_SOCKET = "/run/quorate/control.sock";
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.Spelling;
+import org.quorate.host.StandardPaths;
 import org.quorate.pmxcfs.rrd.RrdFiles;
 import org.quorate.pmxcfs.store.JournaledDatabase;
 
@@ -105,12 +106,12 @@ record PmxcfsOptions(
         private boolean detached;
         private boolean majorityWrites;
         private boolean positional;
-        private @Nullable Path mount = Path.of("/etc/pve");
-        private Path stateDirectory = Path.of("/var/lib/pve-cluster");
+        private @Nullable Path mount = StandardPaths.ETC_PVE;
+        private Path stateDirectory = StandardPaths.PMXCFS_STATE;
         private long databaseLag = JournaledDatabase.Settings.DEFAULT.flushAfter();
-        private Path runDirectory = Path.of("/run/pve-cluster");
+        private Path runDirectory = StandardPaths.PMXCFS_RUN;
         private Path pidFile = Path.of("/var/run/pve-cluster.pid");
-        private Path corosyncConf = Path.of("/etc/corosync/corosync.conf");
+        private Path corosyncConf = StandardPaths.COROSYNC_CONF;
         private @Nullable String nodeName;
         private @Nullable String nodeAddress;
         private @Nullable String group;

@@ -6,6 +6,7 @@ import org.quorate.cli.report.ConfigurationText;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
+import org.quorate.config.host.DefaultPaths;
 import org.quorate.config.key.EffectiveValue;
 import org.quorate.host.LocalMachine;
 import picocli.CommandLine.Command;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
             ConfigAdviseCommand.class
         })
 final class ConfigCommand {
-    static final String USUAL_FILE = "/etc/corosync/corosync.conf";
+    static final String USUAL_FILE = DefaultPaths.COROSYNC_CONF;
 
     @Command(
             name = "show",

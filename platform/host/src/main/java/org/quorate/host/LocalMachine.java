@@ -1,12 +1,14 @@
 package org.quorate.host;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
@@ -26,7 +29,7 @@ import org.quorate.posix.net.NameResolver;
 import org.quorate.posix.process.Accounts;
 
 /** This machine as the configuration sees it. */
-public final class LocalMachine implements HostEnvironment {
+public sealed class LocalMachine implements HostEnvironment permits DryRunMachine {
     private final @Nullable String stateDirectory;
 
     private final @Nullable String localName;
@@ -62,11 +65,16 @@ public final class LocalMachine implements HostEnvironment {
 
     @Override
     public List<String> listFiles(String directory) {
+        return listFiles(directory, _ -> true);
+    }
+
+    static List<String> listFiles(String directory, Predicate<Path> wanted) {
         try (Stream<Path> entries = Files.list(Path.of(directory))) {
             return entries.filter(Files::isRegularFile)
+                    .filter(wanted)
                     .map(entry -> String.valueOf(entry.getFileName()))
                     .toList();
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
             return List.of();
         }
     }

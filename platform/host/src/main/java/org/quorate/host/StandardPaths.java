@@ -1,17 +1,18 @@
 package org.quorate.host;
 
 import java.nio.file.Path;
+import org.quorate.config.host.DefaultPaths;
 
 /** The paths that corosync and Proxmox VE use, and that more than one of our programs must agree on. */
 public final class StandardPaths {
     /** The configuration that the cluster engine reads. */
-    public static final Path COROSYNC_CONF = Path.of("/etc/corosync/corosync.conf");
+    public static final Path COROSYNC_CONF = Path.of(DefaultPaths.COROSYNC_CONF);
 
     /** The key of the ring, unless the configuration names another. */
-    public static final Path AUTHKEY = Path.of("/etc/corosync/authkey");
+    public static final Path AUTHKEY = Path.of(DefaultPaths.AUTHKEY);
 
     /** The state directory of the cluster engine, unless the configuration names another. */
-    public static final Path COROSYNC_STATE = Path.of("/var/lib/corosync");
+    public static final Path COROSYNC_STATE = Path.of(DefaultPaths.COROSYNC_STATE);
 
     /** The directory below which the quorum device keeps its certificates. */
     public static final Path QDEVICE_HOME = Path.of("/etc/corosync/qdevice");

@@ -1,5 +1,7 @@
 package org.quorate.config.key;
 
+import org.quorate.config.host.DefaultPaths;
+
 /** The sections about the daemon as a process: its log, its scheduling, its files (spec 50 §4.5, §4.7, §7). */
 public final class ProcessKeys {
     public static final Section LOGGING = Section.single("logging");
@@ -67,7 +69,7 @@ public final class ProcessKeys {
             .onReload(Reload.FIXED)
             .means("how local clients talk to the daemon; native is shm");
     public static final Key STATE_DIR = SYSTEM.text("state_dir")
-            .byDefault("/var/lib/corosync")
+            .byDefault(DefaultPaths.COROSYNC_STATE)
             .onReload(Reload.FIXED)
             .means("where the ring's sequence and recordings are kept");
 

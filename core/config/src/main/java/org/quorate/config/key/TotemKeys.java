@@ -3,6 +3,7 @@ package org.quorate.config.key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.CmapType;
+import org.quorate.config.host.DefaultPaths;
 
 /** The section {@code totem} (spec 50 §4.1), in the order in which the original checks, publishes and tells of its keys. */
 public final class TotemKeys {
@@ -79,7 +80,7 @@ public final class TotemKeys {
             .derivedText("none, with secauth aes256", others -> withSecauth(others, "aes256"))
             .means("encrypts packets; needs a hash");
     public static final Key KEYFILE = TOTEM.text("keyfile")
-            .byDefault("/etc/corosync/authkey")
+            .byDefault(DefaultPaths.AUTHKEY)
             .means("file with the cluster's key, 128 bytes or more");
     public static final Key KEY = TOTEM.text("key").secret().means("the key itself, used if no keyfile is named");
 

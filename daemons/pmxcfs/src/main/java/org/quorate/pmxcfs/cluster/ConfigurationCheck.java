@@ -19,6 +19,7 @@ import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ReloadResult;
+import org.quorate.host.DryRunMachine;
 
 /**
  * Judges a {@code corosync.conf} before the machine gets it, by the cluster engine's own reading. What the file in use is
@@ -136,8 +137,8 @@ final class ConfigurationCheck {
         return new Reading(here, null);
     }
 
-    private MachineEnvironment as(String name, byte[] content) {
-        return new MachineEnvironment(path, content, name);
+    private DryRunMachine as(String name, byte[] content) {
+        return new DryRunMachine(path, content, name);
     }
 
     /** By which the first node of the text would find itself. */

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.client.ClusterMap;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.host.DefaultPaths;
 
 /** The cluster's name and nodes, from the engine's map of its configuration (spec 60 §8.2). */
 final class ConfiguredCluster {
     private static final String NODES = "nodelist.node.";
     private static final int DEFAULT_VOTES = 1;
-    private static final String DEFAULT_KEY = "/etc/corosync/authkey";
 
     private ConfiguredCluster() {}
 
@@ -47,7 +47,7 @@ final class ConfiguredCluster {
 
     /** The ring's key, by which it keeps others out; empty if this process may not read it, or there is none. */
     static byte[] key(ClusterMap map) {
-        String file = map.get("totem.keyfile").map(CmapValue::asString).orElse(DEFAULT_KEY);
+        String file = map.get("totem.keyfile").map(CmapValue::asString).orElse(DefaultPaths.AUTHKEY);
         try {
             return Files.readAllBytes(Path.of(file));
         } catch (IOException | InvalidPathException unknown) {

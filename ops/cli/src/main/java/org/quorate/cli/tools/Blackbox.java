@@ -17,11 +17,12 @@ import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
+import org.quorate.host.StandardPaths;
 
 /** corosync-blackbox (spec 50 §20): of our daemon the flight recorder, of corosync its own black box. */
 public final class Blackbox {
     /** Where the original looks, whatever {@code state_dir} is. */
-    public static final Path USUAL_DIRECTORY = Path.of("/var/lib/corosync");
+    public static final Path USUAL_DIRECTORY = StandardPaths.COROSYNC_STATE;
 
     private static final List<String> TRIGGERS =
             List.of("runtime.blackbox.dump_state", "runtime.blackbox.dump_flight_data");

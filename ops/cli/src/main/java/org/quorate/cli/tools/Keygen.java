@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.config.host.DefaultPaths;
 
 /** corosync-keygen (spec 50 §18): writes an authkey of random bytes, mode 0400. */
 public final class Keygen {
@@ -25,7 +26,6 @@ public final class Keygen {
 
     private static final int MIN_BYTES = 128;
     private static final int MAX_BYTES = 4096;
-    private static final String DEFAULT_FILE = "/etc/corosync/authkey";
     private static final String DEFAULT_SOURCE = "/dev/urandom";
     private static final Set<PosixFilePermission> OWNER_READS = PosixFilePermissions.fromString("r--------");
     private static final Map<String, Character> LONG =
@@ -47,7 +47,7 @@ public final class Keygen {
             environment.out().println("Error parsing command line options.");
             return 1;
         }
-        String file = DEFAULT_FILE;
+        String file = DefaultPaths.AUTHKEY;
         String source = DEFAULT_SOURCE;
         int size = DEFAULT_BYTES;
         for (GetOpt.Option option : options.options()) {

@@ -1,0 +1,15 @@
+package org.quorate.config.host;
+
+/** The paths that corosync uses unless it is given others. They are strings because this module does not touch files. */
+public final class DefaultPaths {
+    /** The configuration file. */
+    public static final String COROSYNC_CONF = "/etc/corosync/corosync.conf";
+
+    /** The key of the ring. */
+    public static final String AUTHKEY = "/etc/corosync/authkey";
+
+    /** The state directory. */
+    public static final String COROSYNC_STATE = "/var/lib/corosync";
+
+    private DefaultPaths() {}
+}
