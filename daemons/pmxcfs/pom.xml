@@ -27,12 +27,12 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
-    <!-- what was recorded of the original's mount, replayed on ours -->
+    <!-- what was recorded of the original's mount and databases, replayed on ours -->
     <testResources>
       <testResource><directory>src/test/resources</directory></testResource>
       <testResource>
         <directory>${project.basedir}/../../core/clusterfs/src/test/resources</directory>
-        <includes><include>org/quorate/clusterfs/behaviour/**</include><include>org/quorate/clusterfs/files/**</include></includes>
+        <includes><include>org/quorate/clusterfs/behaviour/**</include><include>org/quorate/clusterfs/db/**</include><include>org/quorate/clusterfs/files/**</include></includes>
       </testResource>
     </testResources>
   </build>

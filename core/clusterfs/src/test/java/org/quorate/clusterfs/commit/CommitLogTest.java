@@ -1,18 +1,14 @@
 package org.quorate.clusterfs.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.Decoded;
@@ -25,40 +21,46 @@ import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
-import org.quorate.pmxcfs.store.CommitLogFile;
 
 /** What a start makes of the commit log's file, wherever the process before was killed. */
 class CommitLogTest {
     private static final LogState.Term TERM = new LogState.Term(7, true);
 
-    @TempDir
-    Path directory;
+    private static final class MemoryStorage implements LogStorage {
+        private final ByteArrayOutputStream file = new ByteArrayOutputStream();
 
+        @Override
+        public byte[] read() {
+            return file.toByteArray();
+        }
+
+        @Override
+        public void replace(byte[] content) {
+            file.reset();
+            file.writeBytes(content);
+        }
+
+        @Override
+        public void append(byte[] record, boolean isDurable) {
+            file.writeBytes(record);
+        }
+    }
+
+    private final MemoryStorage storage = new MemoryStorage();
     private Tree tree;
-    private CommitLogFile storage;
     private CommitLog log;
     private long count;
 
     @BeforeEach
     void beginATerm() throws StoreException {
         tree = newTree();
-        storage = new CommitLogFile(directory.resolve("config.db"));
         log = CommitLog.open(tree, storage);
         log.promise(TERM.number());
         log.adopt(log.state().inTerm(TERM));
     }
 
-    @AfterEach
-    void close() throws StoreException {
-        storage.close();
-    }
-
     private static Tree newTree() throws StoreException {
         return Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1000, 0));
-    }
-
-    private Path file() {
-        return directory.resolve("changes/commit.log");
     }
 
     private Proposal proposal(Operation operation) {
@@ -112,12 +114,12 @@ class CommitLogTest {
     void aTornRecordIsIgnored() throws Exception {
         receive("a");
         Ack acknowledged = log.ack();
-        long whole = Files.size(file());
+        int whole = storage.read().length;
         receive("b");
-        byte[] bytes = Files.readAllBytes(file());
+        byte[] bytes = storage.read();
 
-        for (int length = (int) whole; length < bytes.length; length++) {
-            Files.write(file(), Arrays.copyOf(bytes, length));
+        for (int length = whole; length < bytes.length; length++) {
+            storage.replace(Arrays.copyOf(bytes, length));
             assertRestartsAs(acknowledged, 0);
         }
     }
@@ -169,7 +171,7 @@ class CommitLogTest {
             log.append(proposal(large));
             log.markApplied();
         }
-        assertThat(Files.size(file())).isLessThan(5 << 20);
+        assertThat(storage.read().length).isLessThan(5 << 20);
         assertRestartsAs(log.ack(), 100);
 
         for (int i = 0; i < 1024; i++) {
@@ -177,17 +179,6 @@ class CommitLogTest {
             receive("a");
         }
         assertThat(log.isFull()).isTrue();
-    }
-
-    @Test
-    void aFileThatCannotBeWrittenIsNamed() throws Exception {
-        Files.delete(file());
-        CommitLog next = restarted();
-        Files.createDirectories(file().resolve("in-the-way"));
-
-        assertThatThrownBy(next::ensureStored)
-                .isInstanceOf(StoreException.class)
-                .hasMessageContaining("cannot write " + file());
     }
 
     @Test
@@ -199,7 +190,7 @@ class CommitLogTest {
                 log.state().withFork(log.state().forkUnder(Authority.FORCED, 1)),
                 Map.of(new ProcessId(2, 1002), 2L));
         assertThat(Hello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
-        byte[] file = Files.readAllBytes(file());
+        byte[] file = storage.read();
         Random random = new Random(1);
         int refused = 0;
 

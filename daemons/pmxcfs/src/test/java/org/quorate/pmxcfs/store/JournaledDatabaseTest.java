@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.clusterfs.Vectors;
 import org.quorate.clusterfs.journal.Segment;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Change;
@@ -30,7 +29,6 @@ import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
-import org.quorate.clusterfs.tree.RecordedTree;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
@@ -253,13 +251,13 @@ class JournaledDatabaseTest {
         Path killed;
         try (JournaledDatabase database = open()) {
             Tree tree = database.loadTree(recorded);
-            for (JsonNode step : Vectors.json("behaviour/db.json")) {
+            for (JsonNode step : Recorded.json("behaviour/db.json")) {
                 TreeDatabaseTest.apply(tree, step);
             }
             killed = copy(directory, Files.createTempDirectory(aside, "killed"));
         }
         Path original = aside.resolve("original.db");
-        Files.write(original, Vectors.bytes("db/local-clean.db"));
+        Files.write(original, Recorded.bytes("db/local-clean.db"));
         List<String> expected = TreeDatabaseTest.dump(original);
         assertThat(TreeDatabaseTest.dump(file())).isEqualTo(expected);
         Checksum _ = sum(killed);
@@ -273,11 +271,10 @@ class JournaledDatabaseTest {
 
     @Test
     void readsTheLogThatAKilledOriginalLeft() throws Exception {
-        Files.write(file(), Vectors.bytes("db/unclean-config.db"));
-        Files.write(directory.resolve("config.db-wal"), Vectors.bytes("db/unclean-config.db-wal"));
+        Files.write(file(), Recorded.bytes("db/unclean-config.db"));
+        Files.write(directory.resolve("config.db-wal"), Recorded.bytes("db/unclean-config.db-wal"));
         try (JournaledDatabase database = open()) {
-            assertThat(database.loadTree(STAMP).checksum())
-                    .isEqualTo(RecordedTree.read("db/local-clean.json").checksum());
+            assertThat(database.loadTree(STAMP).checksum()).isEqualTo(Recorded.checksum("db/local-clean.json"));
         }
         assertThat(directory.resolve("config.db-wal")).doesNotExist();
         assertThat(lines).isEmpty();
