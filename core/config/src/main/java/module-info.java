@@ -11,5 +11,4 @@ module org.quorate.config {
     exports org.quorate.config.key;
     exports org.quorate.config.logging;
     exports org.quorate.config.reading;
-    exports org.quorate.config.replay;
 }
