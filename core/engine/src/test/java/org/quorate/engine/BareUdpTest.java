@@ -15,12 +15,11 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.MulticastParameters;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.config.replay.RecordedHost;
 import org.quorate.knet.SendError;
 
 /** The transports without knet, and what all of them do with messages that the machine does not send. */
 final class BareUdpTest {
-    private final List<RecordedHost> hosts = Bus.hosts(3);
+    private final List<MemoryHost> hosts = Bus.hosts(3);
     private final Bus bus = new Bus(hosts);
 
     private void form(String transport) {

@@ -34,7 +34,6 @@ import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ReloadResult;
 import org.quorate.config.reading.RunningConfiguration;
-import org.quorate.config.replay.RecordedHost;
 
 /** Nodes on a perfect network in virtual time: every datagram takes 50 µs to the port it is sent to, if that is open. */
 final class Bus {
@@ -66,19 +65,18 @@ final class Bus {
     }
 
     /** Nodes that read corosync.conf on machines of their own, the first one's id 1; see {@link #hosts}. */
-    Bus(List<RecordedHost> hosts) {
+    Bus(List<MemoryHost> hosts) {
         this.crypto = CryptoParameters.NONE;
-        for (RecordedHost host : hosts) {
+        for (MemoryHost host : hosts) {
             stations.add(new Station(stations.size() + 1, hosts.size(), host));
         }
     }
 
     /** Machines with addresses on two networks and names n1, n2, … */
-    static List<RecordedHost> hosts(int count) {
-        List<RecordedHost> hosts = new ArrayList<>();
+    static List<MemoryHost> hosts(int count) {
+        List<MemoryHost> hosts = new ArrayList<>();
         for (int id = 1; id <= count; id++) {
-            RecordedHost host = new RecordedHost("n" + id, List.of(address(id, 0), address(id, 1)));
-            host.addFile("/var/lib/corosync/.keep", new byte[0]);
+            MemoryHost host = new MemoryHost("n" + id, List.of(address(id, 0), address(id, 1)));
             hosts.add(host);
         }
         return hosts;
@@ -182,7 +180,7 @@ final class Bus {
     final class Station implements NodeOutputs {
         final int id;
         private final int nodes;
-        private final @Nullable RecordedHost host;
+        private final @Nullable MemoryHost host;
         private @Nullable RunningConfiguration running;
         private @Nullable Node node;
         private @Nullable ClusterConfiguration opened;
@@ -196,7 +194,7 @@ final class Bus {
         byte[] lastSent = {};
         int largestSent;
 
-        Station(int id, int nodes, @Nullable RecordedHost host) {
+        Station(int id, int nodes, @Nullable MemoryHost host) {
             this.id = id;
             this.nodes = nodes;
             this.host = host;
@@ -236,7 +234,7 @@ final class Bus {
             node.start(nowNanos);
         }
 
-        private void startFromFile(RecordedHost machine) {
+        private void startFromFile(MemoryHost machine) {
             ConfigurationResult result = ConfigurationReader.read(FILE, machine);
             if (!(result instanceof ConfigurationResult.Accepted accepted)) {
                 throw new AssertionError(result);

@@ -15,13 +15,12 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.LinkMode;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.config.replay.RecordedHost;
 
 /** Nodes that each read their own corosync.conf, and what changes while they run, in virtual time. */
 final class ReloadTest {
     private static final String KEY_FILE = "/etc/corosync/authkey";
 
-    private final List<RecordedHost> hosts;
+    private final List<MemoryHost> hosts;
     private final Bus bus;
 
     ReloadTest() {
@@ -35,7 +34,7 @@ final class ReloadTest {
         hosts.forEach(host -> write(host, conf));
     }
 
-    private static void write(RecordedHost host, String conf) {
+    private static void write(MemoryHost host, String conf) {
         host.addFile(Bus.FILE, bytes(conf));
     }
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.host.HostEnvironment;
-import org.quorate.config.replay.RecordedHost;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.engine.StoredState;
@@ -21,6 +20,7 @@ import org.quorate.engine.recording.HostRecorder;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
+import org.quorate.host.LocalMachine;
 
 final class RecordingFilesTest {
     private static final Duration ANSWER = Duration.ofSeconds(20);
@@ -29,7 +29,7 @@ final class RecordingFilesTest {
     Path directory = Path.of("");
 
     private static Recording empty() {
-        HostEnvironment host = RecordedHost.node1("node1");
+        HostEnvironment host = new LocalMachine(null, null);
         HostRecorder machine = new HostRecorder(host, "/none");
         return new FlightRecorder("test", 7, "/none", StoredState.NEW, machine, 0, 0, 0).snapshot("a test");
     }

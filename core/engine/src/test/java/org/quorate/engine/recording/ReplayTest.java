@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
@@ -28,8 +29,8 @@ import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ReloadResult;
 import org.quorate.config.reading.RunningConfiguration;
-import org.quorate.config.replay.RecordedHost;
 import org.quorate.engine.CpgConfiguration;
+import org.quorate.engine.MemoryHost;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.NodeInput;
@@ -44,7 +45,7 @@ final class ReplayTest {
     private static final String LITTLE_MEMORY = "little-memory";
     private static final String INLINE = "correct-horse-battery-staple-".repeat(6);
 
-    private final RecordedHost machine = RecordedHost.node1("node1");
+    private final MemoryHost machine = new MemoryHost("node1", List.of(IpAddress.of("10.20.0.1")));
     private final HostRecorder host = new HostRecorder(machine, CONF);
     private final World world = new World();
     private final FlightRecorder recorder;

@@ -1,20 +1,27 @@
 package org.quorate.management.firewall;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.config.audit.Rehearsal;
-import org.quorate.config.replay.RecordedHost;
+import org.quorate.host.LocalMachine;
 import org.quorate.management.Subnet;
 
 final class RulesTest {
+    @TempDir
+    Path directory = Path.of("");
+
     private static final AllowList RULES = new AllowList()
             .guard(Port.udp(5405), sources("10.0.0.2", "10.0.0.1", "fd00::1", "10.1.2.3/16"))
             .guard(Port.API, sources("fd00:1::/64"));
@@ -25,16 +32,20 @@ final class RulesTest {
                 .toList();
     }
 
-    private static ClusterConfiguration cluster(String totem, String node) {
-        RecordedHost host = RecordedHost.node1("node1");
+    private ClusterConfiguration cluster(String totem, String node) {
+
         String nodes = Stream.of("1", "2")
                 .map(id -> ("node {\nname: node@\nnodeid: @\n" + node + "\n}\n").replace("@", id))
                 .collect(Collectors.joining());
-        host.addFile(
-                "/c",
-                ("totem {\nversion: 2\ncluster_name: lab\n" + totem + "\n}\nnodelist {\n" + nodes + "}\n")
-                        .getBytes(UTF_8));
-        return ConfigurationAudit.anywhere("/c", host, Rehearsal.NONE).cluster();
+        Path file = directory.resolve("corosync.conf");
+        try {
+            Files.writeString(
+                    file, "totem {\nversion: 2\ncluster_name: lab\n" + totem + "\n}\nnodelist {\n" + nodes + "}\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return ConfigurationAudit.anywhere(file.toString(), new LocalMachine(null, null), Rehearsal.NONE)
+                .cluster();
     }
 
     @Test
@@ -43,7 +54,7 @@ final class RulesTest {
                 .guardRing(
                         cluster(
                                 "interface {\nlinknumber: 1\nmcastport: 6000\n}",
-                                "ring0_addr: node@\nring1_addr: fd00::@"),
+                                "ring0_addr: 10.20.0.@\nring1_addr: fd00::@"),
                         sources("10.9.0.0/24"));
         assertThat(rules.ports()).containsExactly(Port.udp(5405), Port.udp(6000));
         assertThat(rules.sources(Port.udp(5405))).isEqualTo(sources("10.9.0.0/24", "10.20.0.1", "10.20.0.2"));
@@ -53,11 +64,11 @@ final class RulesTest {
     @Test
     void multicastHasThePortBelowAsWell() {
         assertThat(new AllowList()
-                        .guardRing(cluster("transport: udp", "ring0_addr: node@"), List.of())
+                        .guardRing(cluster("transport: udp", "ring0_addr: 10.20.0.@"), List.of())
                         .ports())
                 .containsExactly(Port.udp(5404), Port.udp(5405));
         assertThat(new AllowList()
-                        .guardRing(cluster("transport: udpu", "ring0_addr: node@"), List.of())
+                        .guardRing(cluster("transport: udpu", "ring0_addr: 10.20.0.@"), List.of())
                         .ports())
                 .containsExactly(Port.udp(5405));
     }
