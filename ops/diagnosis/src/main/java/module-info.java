@@ -3,7 +3,7 @@ module org.quorate.diagnosis {
     requires org.quorate.host;
     requires org.quorate.posix;
     requires org.quorate.client;
-    requires org.quorate.runtime;
+    requires org.quorate.config;
     requires transitive com.fasterxml.jackson.databind;
     requires static transitive org.jspecify;
 

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.Answer;
@@ -24,6 +26,8 @@ import org.quorate.diagnosis.finding.Severity;
 /** Runs every check over the facts of a cluster. */
 public final class Doctor {
     private static final String CHECKS = "org/quorate/diagnosis/check";
+    /** Matches the top-level classes of an area, and neither nested classes nor package-info. */
+    private static final Pattern CHECK_FILE = Pattern.compile("(" + CHECKS + "/\\w+/\\w+)\\.class");
 
     private static final class Found {
         static final List<Check> ALL = find();
@@ -79,9 +83,10 @@ public final class Doctor {
     private static List<Check> find() {
         try {
             List<Check> checks = new ArrayList<>();
-            for (String file : classFiles()) {
-                if (file.matches("\\w+\\.class") && !file.equals("package-info.class")) {
-                    Class<?> type = Class.forName(CHECKS.replace('/', '.') + '.' + file.replace(".class", ""));
+            for (String file : files()) {
+                Matcher name = CHECK_FILE.matcher(file);
+                if (name.matches()) {
+                    Class<?> type = Class.forName(name.group(1).replace('/', '.'));
                     if (Check.class.isAssignableFrom(type)) {
                         checks.add(type.asSubclass(Check.class).getConstructor().newInstance());
                     }
@@ -94,20 +99,17 @@ public final class Doctor {
         }
     }
 
-    private static List<String> classFiles() throws IOException, URISyntaxException {
+    /** Returns paths, relative to this class's jar or class directory, among which are those of all checks. */
+    private static List<String> files() throws IOException, URISyntaxException {
         Path home = Path.of(
                 Doctor.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         if (Files.isDirectory(home)) {
-            try (Stream<Path> files = Files.list(home.resolve(CHECKS))) {
-                return files.map(file -> String.valueOf(file.getFileName())).toList();
+            try (Stream<Path> files = Files.walk(home.resolve(CHECKS))) {
+                return files.map(file -> home.relativize(file).toString()).toList();
             }
         }
         try (JarFile jar = new JarFile(home.toFile())) {
-            return jar.stream()
-                    .map(JarEntry::getName)
-                    .filter(name -> name.startsWith(CHECKS + '/'))
-                    .map(name -> name.substring(CHECKS.length() + 1))
-                    .toList();
+            return jar.stream().map(JarEntry::getName).toList();
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.quorate.diagnosis.finding;
 
-/** One kind of trouble. A public class of the package {@code check} that extends this is run, listed and explained by itself. */
+/** One kind of trouble. A public class in a subpackage of {@code check} that extends this is run, listed and explained by itself. */
 public abstract class Check {
     private final String code;
     private final Stage stage;

@@ -16,12 +16,13 @@ import java.security.cert.X509Certificate;
 import java.util.concurrent.Future;
 import org.quorate.diagnosis.fact.QuorumDevice;
 import org.quorate.diagnosis.fact.Settings;
+import org.quorate.host.StandardPaths;
 import org.quorate.posix.net.NameResolver;
 
 /** The way to the quorum device's server, and this node's certificate for it. */
 final class DeviceSource {
     private static final int USUAL_PORT = 5403;
-    private static final Path STORE = Path.of("/etc/corosync/qdevice/net/nssdb");
+    private static final Path STORE = StandardPaths.QDEVICE_HOME.resolve("net/nssdb");
 
     private DeviceSource() {}
 

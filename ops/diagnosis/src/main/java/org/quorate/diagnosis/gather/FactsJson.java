@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Event;
 import org.quorate.diagnosis.fact.NodeFacts;
 
@@ -34,7 +36,14 @@ public final class FactsJson {
         for (Class<?> type : List.of(List.class, Map.class, String.class)) {
             mapper.configOverride(type).setSetterInfo(JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.SKIP));
         }
-        return mapper;
+        return mapper.addMixIn(ClusterFacts.class, NullablePractice.class);
+    }
+
+    /** Exempts {@link ClusterFacts#practice} from the rule above, because an empty text there means a local cluster. */
+    private interface NullablePractice {
+        @JsonSetter(nulls = Nulls.SET)
+        @Nullable
+        String practice();
     }
 
     public static JsonNode write(NodeFacts facts) {

@@ -14,6 +14,7 @@ import java.util.List;
 import org.quorate.diagnosis.fact.LogLine;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.history.LogFormats;
+import org.quorate.host.StandardPaths;
 
 /** The engine's past: the history that Quorate keeps; of corosync its log file, or systemd's journal. */
 final class LogSource {
@@ -35,7 +36,7 @@ final class LogSource {
             return LogFormats.file(
                     tail(Path.of(settings.text("logging.logfile"))), ZonedDateTime.now(ZoneId.systemDefault()));
         }
-        if (site.practice() != null || !Files.isDirectory(Path.of("/run/systemd/system"))) {
+        if (site.practice() != null || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
             return List.of();
         }
         return LogFormats.journal(Tool.output(

@@ -10,6 +10,7 @@ import org.quorate.config.host.FileRead;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 import org.quorate.host.LocalMachine;
+import org.quorate.host.StandardPaths;
 
 /** This machine for reading a configuration without a trace: no log file is made, and each name is asked for once. */
 public final class ReadOnlyMachine implements HostEnvironment {
@@ -46,7 +47,7 @@ public final class ReadOnlyMachine implements HostEnvironment {
     @Override
     public @Nullable SystemError enterDirectory(String directory) {
         // systemd makes the usual one at each start
-        return directory.equals("/var/lib/corosync") ? null : machine.enterDirectory(directory);
+        return directory.equals(StandardPaths.COROSYNC_STATE.toString()) ? null : machine.enterDirectory(directory);
     }
 
     @Override

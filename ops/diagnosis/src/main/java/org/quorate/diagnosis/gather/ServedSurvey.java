@@ -40,10 +40,7 @@ public final class ServedSurvey implements Survey {
                 Future<byte[]> answer = Budget.begin("answer", in::readAllBytes);
                 // Jackson gets to know the records meanwhile
                 var reader = FactsJson.MAPPER.readerFor(ClusterFacts.class);
-                ClusterFacts found =
-                        reader.readValue(budget.less(-2 * MARGIN_MS).await(answer));
-                // a missing text is read as an empty one, which would mean a practice cluster
-                return new ClusterFacts(found.own(), found.answers(), null);
+                return reader.readValue(budget.less(-2 * MARGIN_MS).await(answer));
             }
         } catch (IOException noService) {
             return otherwise.take(rest(budget));

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.Program;
 import org.quorate.diagnosis.fact.Settings;
+import org.quorate.host.StandardPaths;
 
 /**
  * Where one node keeps its things.
@@ -26,12 +27,12 @@ public record Site(
 
     /** The node that this machine is. */
     public static Site machine() {
-        return machine(Path.of("/etc/corosync/corosync.conf"));
+        return machine(StandardPaths.COROSYNC_CONF);
     }
 
     /** The same, if its engine is started with another file. */
     public static Site machine(Path conf) {
-        return new Site(conf, Path.of("/etc/pve"), Path.of("/var/lib/pve-cluster/config.db"), null);
+        return new Site(conf, StandardPaths.ETC_PVE, StandardPaths.PMXCFS_STATE.resolve("config.db"), null);
     }
 
     Path filesDirectory() {
@@ -41,6 +42,6 @@ public record Site(
     Path stateDirectory(Settings settings) {
         return practice != null
                 ? practice.state()
-                : Path.of(settings.values().getOrDefault("system.state_dir", "/var/lib/corosync"));
+                : Path.of(settings.values().getOrDefault("system.state_dir", StandardPaths.COROSYNC_STATE.toString()));
     }
 }

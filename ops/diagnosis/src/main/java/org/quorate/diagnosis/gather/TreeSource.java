@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Tree;
+import org.quorate.host.StandardPaths;
 
 /** Looks at the cluster file system through its mount, be it Quorate's or the original. */
 final class TreeSource {
@@ -116,7 +117,7 @@ final class TreeSource {
     /** A command or the service has the machine's lock. It is not opened: closing it would end this process's own hold. */
     private static boolean isChanging() {
         try {
-            String inode = ":" + Files.getAttribute(Path.of("/run/lock/pvecm.lock"), "unix:ino") + ' ';
+            String inode = ":" + Files.getAttribute(StandardPaths.PVECM_LOCK, "unix:ino") + ' ';
             return KernelFiles.text(Path.of("/proc/locks")).contains(inode) || ProgramSource.runs("pvecm");
         } catch (IOException noLock) {
             return ProgramSource.runs("pvecm");

@@ -2,7 +2,6 @@ package org.quorate.diagnosis.gather;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Unit;
+import org.quorate.host.StandardPaths;
 
 /** What systemd says of the cluster's services. */
 final class UnitSource {
@@ -34,7 +34,7 @@ final class UnitSource {
     private UnitSource() {}
 
     static List<Unit> read(Budget budget) throws IOException {
-        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+        if (!Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
             return List.of();
         }
         String[] words =

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.Report;
@@ -35,6 +37,19 @@ class AllChecksTest {
                 .allSatisfy(check -> assertThat(Path.of(
                                 "src/test/java", check.getClass().getName().replace('.', '/') + "Test.java"))
                         .exists());
+    }
+
+    @Test
+    void eachSourceFileIsFoundAndLiesInThePackageOfItsCode() throws IOException {
+        Path sources = Path.of("src/main/java/org/quorate/diagnosis/check");
+        try (Stream<Path> files = Files.walk(sources)) {
+            assertThat(files.filter(file -> Files.isRegularFile(file) && !file.endsWith("package-info.java")))
+                    .containsExactlyInAnyOrderElementsOf(Doctor.checks().stream()
+                            .map(check -> sources.resolve(
+                                    check.code().split("-", -1)[1].toLowerCase(Locale.ROOT),
+                                    check.getClass().getSimpleName() + ".java"))
+                            .toList());
+        }
     }
 
     @Test

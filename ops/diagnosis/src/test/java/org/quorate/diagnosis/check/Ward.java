@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.check.quorum.SplitBrain;
 import org.quorate.diagnosis.fact.Adapter;
 import org.quorate.diagnosis.fact.Answer;
 import org.quorate.diagnosis.fact.ClusterFacts;
@@ -46,7 +47,7 @@ import org.quorate.diagnosis.history.LogReading;
 /** The facts of a healthy cluster with two links, which a test makes sick. Node 1 asks. */
 public final class Ward {
     public static final long NOW = 1_800_000_000_000L;
-    static final String RESTART = " && systemctl restart corosync";
+    public static final String RESTART = " && systemctl restart corosync";
 
     private static final long LONG_AGO = 86_400_000;
 
@@ -60,12 +61,12 @@ public final class Ward {
         ids.forEach(id -> nodes.put(id, FactsJson.write(healthy(id))));
     }
 
-    static String confOf1To3(String then) {
+    public static String confOf1To3(String then) {
         return "ssh -t root@10.77.0.3 'scp -p root@10.77.0.1:/etc/corosync/corosync.conf /etc/corosync/corosync.conf.new"
                 + " && mv -b /etc/corosync/corosync.conf.new /etc/corosync/corosync.conf" + then + "'";
     }
 
-    static String keyOf2To1(String then) {
+    public static String keyOf2To1(String then) {
         return "scp -p root@10.77.0.2:/etc/corosync/authkey /etc/corosync/authkey.new"
                 + " && mv -b /etc/corosync/authkey.new /etc/corosync/authkey" + then;
     }
@@ -195,29 +196,29 @@ public final class Ward {
     }
 
     /** @param pointer into the facts as JSON */
-    Ward set(long id, String pointer, @Nullable Object value) {
+    public Ward set(long id, String pointer, @Nullable Object value) {
         JsonPointer path = JsonPointer.compile(pointer);
         ((ObjectNode) json(id).at(path.head()))
                 .set(path.last().getMatchingProperty(), FactsJson.MAPPER.valueToTree(value));
         return this;
     }
 
-    Ward all(String pointer, Object value) {
+    public Ward all(String pointer, Object value) {
         nodes.keySet().forEach(id -> set(id, pointer, value));
         return this;
     }
 
     /** In the file alone. */
-    Ward file(long id, String key, String value) {
+    public Ward file(long id, String key, String value) {
         return set(id, "/conf/settings/values/" + key, value);
     }
 
     /** In the file and the engine. */
-    Ward conf(long id, String key, String value) {
+    public Ward conf(long id, String key, String value) {
         return file(id, key, value).set(id, "/ring/settings/values/" + key, value);
     }
 
-    Ward confAll(String key, String value) {
+    public Ward confAll(String key, String value) {
         ids.forEach(id -> conf(id, key, value));
         return this;
     }
@@ -233,16 +234,16 @@ public final class Ward {
         return this;
     }
 
-    Ward echoes(long id, int link, String member, int value) {
+    public Ward echoes(long id, int link, String member, int value) {
         return ways("/echoes", id, link, member, value);
     }
 
-    Ward down(long id, int link) {
+    public Ward down(long id, int link) {
         return ways("/ring/links", id, link, "connected", false);
     }
 
     /** The node is a ring of its own. */
-    Ward out(long id) {
+    public Ward out(long id) {
         List<Long> rest = ids.stream().filter(each -> each != id).toList();
         for (long each : ids) {
             List<Long> members = each == id ? List.of(id) : rest;
@@ -254,17 +255,17 @@ public final class Ward {
         return down(id, 0).down(id, 1);
     }
 
-    Ward noEngine(long id) {
+    public Ward noEngine(long id) {
         ((ArrayNode) json(id).path("programs")).remove(0);
         return out(id).set(id, "/ring", null).set(id, "/units/1/state", "inactive");
     }
 
-    Ward late(long id) {
+    public Ward late(long id) {
         return set(id, "/ring", null).set(id, "/unknown", Map.of(NodeFacts.RING, NodeFacts.LATE));
     }
 
     /** It cannot be asked. */
-    Ward silent(long id) {
+    public Ward silent(long id) {
         nodes.remove(id);
         return this;
     }
@@ -300,12 +301,12 @@ public final class Ward {
                 new Node(1, "pvhp1", Objects.requireNonNull(answers.getFirst().facts())), answers, null);
     }
 
-    Report report() {
+    public Report report() {
         return Doctor.examine(facts(), false);
     }
 
     /** What the doctor says first, which has to come from this check, and leave no symptom unexplained. */
-    Finding first(Check check, Severity severity) {
+    public Finding first(Check check, Severity severity) {
         Report report = report();
         List<Finding> all = Stream.concat(report.findings().stream(), report.notes().stream())
                 .toList();

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.conf;
 
 import org.quorate.diagnosis.finding.Check;
 import org.quorate.diagnosis.finding.Dissent;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.conf;
 
 import java.util.List;
 import java.util.Map;

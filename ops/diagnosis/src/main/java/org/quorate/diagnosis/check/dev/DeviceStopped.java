@@ -1,5 +1,6 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.dev;
 
+import org.quorate.diagnosis.check.svc.StoppedServices;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Unit;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.disk;
 
 import org.quorate.diagnosis.fact.Disk;
 import org.quorate.diagnosis.fact.Node;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.disk;
 
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Words;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.join;
 
 import org.quorate.diagnosis.fact.Conf;
 import org.quorate.diagnosis.fact.Node;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.join;
 
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.join;
 
 import java.util.HashSet;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.link;
 
 import java.util.List;
 import java.util.Map;

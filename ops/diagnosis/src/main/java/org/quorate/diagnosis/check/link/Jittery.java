@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.link;
 
 import org.quorate.diagnosis.fact.Echo;
 import org.quorate.diagnosis.fact.Words;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.node;
 
 import java.util.List;
 import org.quorate.diagnosis.fact.Machine;

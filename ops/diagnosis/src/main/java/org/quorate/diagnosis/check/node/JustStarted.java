@@ -1,8 +1,9 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.node;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.diagnosis.check.svc.CrashLoop;
 import org.quorate.diagnosis.fact.Answer;
 import org.quorate.diagnosis.fact.Event;
 import org.quorate.diagnosis.fact.Link;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.node;
 
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Program;

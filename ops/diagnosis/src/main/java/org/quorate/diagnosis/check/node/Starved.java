@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.node;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.quorum;
 
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.quorum;
 
 import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Settings;

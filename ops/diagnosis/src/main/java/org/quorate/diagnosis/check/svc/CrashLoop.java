@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.svc;
 
 import java.time.Duration;
 import org.quorate.diagnosis.fact.Event;
@@ -45,7 +45,8 @@ public final class CrashLoop extends Check {
         }
     }
 
-    static boolean isIn(Node node) {
+    /** Returns whether corosync is in a crash loop on the node. */
+    public static boolean isIn(Node node) {
         return node.facts().recent(Event.Kind.STARTED, LATELY).size()
                         - node.facts().recent(Event.Kind.STOPPED, LATELY).size()
                 >= OFTEN;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.svc;
 
 import org.quorate.diagnosis.fact.Event;
 import org.quorate.diagnosis.fact.Node;

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.svc;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -46,7 +46,8 @@ public final class StoppedServices extends Check {
         }
     }
 
-    static String state(Examination exam, Node node, Unit unit) {
+    /** Describes the state of a unit, as evidence for a finding. */
+    public static String state(Examination exam, Node node, Unit unit) {
         return unit.name() + ".service is " + (unit.masked() ? "masked and " : "") + unit.state() + " since "
                 + exam.when(node, node.facts().takenMs() - unit.ageMs())
                 + (unit.result().equals("success") ? "" : " (" + unit.result() + ", status " + unit.status() + ')');

@@ -1,4 +1,4 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.time;
 
 import java.util.Map;
 import org.quorate.diagnosis.fact.Echo;

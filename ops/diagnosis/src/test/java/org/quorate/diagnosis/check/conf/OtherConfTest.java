@@ -1,8 +1,9 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.Ward;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 

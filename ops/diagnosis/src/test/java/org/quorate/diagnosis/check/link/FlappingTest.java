@@ -1,9 +1,10 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.Ward;
 import org.quorate.diagnosis.finding.Severity;
 
 class FlappingTest {

@@ -1,9 +1,10 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.Doctor;
+import org.quorate.diagnosis.check.Ward;
 import org.quorate.diagnosis.finding.Finding;
 
 class NotAskedTest {

@@ -1,9 +1,10 @@
-package org.quorate.diagnosis.check;
+package org.quorate.diagnosis.check.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.Ward;
 import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;

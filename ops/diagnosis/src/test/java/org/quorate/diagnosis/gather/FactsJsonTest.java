@@ -1,0 +1,30 @@
+package org.quorate.diagnosis.gather;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.Ward;
+import org.quorate.diagnosis.fact.ClusterFacts;
+
+class FactsJsonTest {
+    private final ClusterFacts machines = new Ward(2).facts();
+
+    @Test
+    void realMachinesAndLocalClustersStayDistinct() throws IOException {
+        for (String practice : Arrays.asList(null, "", " --dir /srv/cluster")) {
+            ClusterFacts facts = new ClusterFacts(machines.own(), machines.answers(), practice);
+            assertThat(FactsJson.MAPPER.readValue(FactsJson.MAPPER.writeValueAsBytes(facts), ClusterFacts.class))
+                    .isEqualTo(facts);
+        }
+    }
+
+    @Test
+    void factsWithoutThatMemberAreOfRealMachines() throws IOException {
+        ObjectNode json = FactsJson.MAPPER.valueToTree(machines);
+        assertThat(FactsJson.MAPPER.treeToValue(json.without("practice"), ClusterFacts.class))
+                .isEqualTo(machines);
+    }
+}
