@@ -6,6 +6,7 @@ module org.quorate.config {
     exports org.quorate.config;
     exports org.quorate.config.audit;
     exports org.quorate.config.cmap;
+    exports org.quorate.config.error;
     exports org.quorate.config.file;
     exports org.quorate.config.host;
     exports org.quorate.config.key;

@@ -12,6 +12,7 @@ import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.service.ConnectedCluster;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.engine.Node;
@@ -60,9 +61,10 @@ public final class EmbeddedNode implements AutoCloseable {
             case ConfigurationResult.Refused refused -> throw new ClusterException(refused.text());
             case ConfigurationResult.Accepted read -> read;
         };
-        String unsupported = Node.unsupported(accepted.configuration().cluster());
+        ConfigurationError unsupported =
+                Node.unsupported(accepted.configuration().cluster());
         if (unsupported != null) {
-            throw new ClusterException(file + ": " + unsupported);
+            throw new ClusterException(file + ": " + unsupported.text());
         }
         CompressionLibrary.require(accepted.map(), file);
         Path state = settings.stateDirectory()

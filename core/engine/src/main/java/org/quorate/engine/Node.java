@@ -16,6 +16,8 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.Transport;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.knet.DatagramSender;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
@@ -67,6 +69,7 @@ public final class Node {
     private final @Nullable ExitNoticePublisher exitNotice;
     private boolean started;
     private boolean over;
+    private @Nullable ConfigurationError startError;
 
     /**
      * A node nobody records.
@@ -90,9 +93,9 @@ public final class Node {
      * @throws IllegalArgumentException if it is not supported
      */
     public Node(ClusterConfiguration configuration, Cmap cmap, StoredState stored, NodeSurroundings surroundings) {
-        String unsupported = unsupported(configuration);
+        ConfigurationError unsupported = unsupported(configuration);
         if (unsupported != null) {
-            throw new IllegalArgumentException(unsupported);
+            throw new IllegalArgumentException(unsupported.text());
         }
         RandomSource random = surroundings.random();
         outputs = surroundings.outputs();
@@ -177,12 +180,14 @@ public final class Node {
     }
 
     /**
-     * What a valid configuration asks for and a node cannot do, as a sentence for the operator; {@code null} if it can do all.
+     * What a valid configuration asks for and a node cannot do; {@code null} if it can do all.
      */
-    public static @Nullable String unsupported(ClusterConfiguration configuration) {
+    public static @Nullable ConfigurationError unsupported(ClusterConfiguration configuration) {
         for (LinkParameters link : configuration.knet().links()) {
             if (link.sctp()) {
-                return "totem.interface.knet_transport: sctp of link " + link.link() + " is not supported; use udp";
+                return ConfigurationError.of(
+                        ErrorCode.UNSUPPORTED_KNET_TRANSPORT,
+                        "totem.interface.knet_transport: sctp of link " + link.link() + " is not supported; use udp");
             }
         }
         return null;
@@ -219,7 +224,10 @@ public final class Node {
             reconfiguration.watchTotemKeys();
             switch (services.start()) {
                 case StartResult.Started _ -> linksTimer.start(LINKS_DELAY_NANOS);
-                case StartResult.Failed failed -> exit(failed.exitStatus(), "service.c:356");
+                case StartResult.Failed failed -> {
+                    startError = failed.error();
+                    exit(failed.exitStatus(), "service.c:356");
+                }
             }
         } catch (RuntimeException | Error e) {
             stopBroken("the start", e);
@@ -266,6 +274,11 @@ public final class Node {
             over = true;
             outputs.exit(status, where);
         }
+    }
+
+    /** Why a service refused the configuration during the start; {@code null} if none did. */
+    public @Nullable ConfigurationError startError() {
+        return startError;
     }
 
     /** After {@link NodeOutputs#exit}: inputs do nothing. */

@@ -16,6 +16,8 @@ import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.services.cfg.CfgService;
 import org.quorate.services.cmap.CmapService;
 import org.quorate.services.cpg.CpgService;
@@ -42,6 +44,9 @@ import org.quorate.totem.TotemListener;
  * (spec 30 §1). Belongs to the node's thread; every call is one input.
  */
 public final class Services implements TotemListener {
+    /** The template of the last log line of a start that fails. */
+    public static final String EXIT_TEMPLATE = "Corosync Cluster Engine exiting with status %d at service.c:356.";
+
     /** Exit status of a node whose services cannot be loaded (spec 30 §1.10). */
     public static final int EXIT_SERVICE_INIT = 20;
 
@@ -136,19 +141,15 @@ public final class Services implements TotemListener {
         load(new UnservedEngine(ServiceId.MON));
         new Watchdog(cmap, log).start();
         load(new UnservedEngine(ServiceId.WD));
-        String reason = loadQuorum();
+        ConfigurationError reason = loadQuorum();
         if (reason != null) {
             log.log(
                     Subsystem.SERV,
                     Level.ERROR,
                     "Service engine '%s' failed to load for reason '%s'",
                     ServiceId.QUORUM.loaderName(),
-                    reason);
-            log.log(
-                    Subsystem.MAIN,
-                    Level.ERROR,
-                    "Corosync Cluster Engine exiting with status %d at service.c:356.",
-                    EXIT_SERVICE_INIT);
+                    reason.text());
+            log.log(Subsystem.MAIN, Level.ERROR, EXIT_TEMPLATE, EXIT_SERVICE_INIT);
             return new StartResult.Failed(ServiceId.QUORUM.loaderName(), reason, EXIT_SERVICE_INIT);
         }
         cmapService.createTriggers();
@@ -158,13 +159,14 @@ public final class Services implements TotemListener {
     }
 
     /** Quorum loads its provider inside its own start. */
-    private @Nullable String loadQuorum() {
+    private @Nullable ConfigurationError loadQuorum() {
         String provider = cmap.getString("quorum.provider");
         if (provider != null) {
             log.log(Subsystem.QUORUM, Level.NOTICE, "Using quorum provider %s", provider);
             quorumService.useProvider();
-            String reason =
-                    provider.equals(VOTEQUORUM_PROVIDER) ? votequorumService.start() : "Invalid quorum provider";
+            ConfigurationError reason = provider.equals(VOTEQUORUM_PROVIDER)
+                    ? votequorumService.start()
+                    : ConfigurationError.of(ErrorCode.INVALID_QUORUM_PROVIDER, "Invalid quorum provider");
             if (reason != null) {
                 log.log(Subsystem.QUORUM, Level.CRIT, "Quorum provider: %s failed to initialize.", provider);
                 return reason;

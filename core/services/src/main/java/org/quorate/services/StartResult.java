@@ -1,5 +1,7 @@
 package org.quorate.services;
 
+import org.quorate.config.error.ConfigurationError;
+
 /** How {@link Services#start} ended. */
 public sealed interface StartResult {
     /** All services are loaded. */
@@ -9,8 +11,8 @@ public sealed interface StartResult {
      * A service could not be loaded; the node has to end, without a leave.
      *
      * @param service loader name, for example {@code corosync_quorum}
-     * @param reason as logged
+     * @param error why the service refuses its configuration
      * @param exitStatus of the process: 20
      */
-    record Failed(String service, String reason, int exitStatus) implements StartResult {}
+    record Failed(String service, ConfigurationError error, int exitStatus) implements StartResult {}
 }

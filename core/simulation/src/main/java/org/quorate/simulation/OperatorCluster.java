@@ -13,6 +13,7 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfDocument.Section;
 import org.quorate.config.file.ConfSyntaxException;
@@ -77,9 +78,9 @@ public final class OperatorCluster {
     }
 
     private static OperatorCluster checked(String file, OperatorCluster read) throws RefusedClusterException {
-        String unsupported = Node.unsupported(read.cluster);
+        ConfigurationError unsupported = Node.unsupported(read.cluster);
         if (unsupported != null) {
-            throw new RefusedClusterException(file + ": " + unsupported);
+            throw new RefusedClusterException(file + ": " + unsupported.text());
         }
         return read;
     }

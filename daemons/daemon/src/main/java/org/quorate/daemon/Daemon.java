@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.Transport;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationRemarks;
@@ -145,9 +146,10 @@ public final class Daemon {
         return switch (ConfigurationReader.read(options.configurationFile(), recorded)) {
             case ConfigurationResult.Refused refused -> refuse(refused);
             case ConfigurationResult.Accepted accepted -> {
-                String unsupported = Node.unsupported(accepted.configuration().cluster());
+                ConfigurationError unsupported =
+                        Node.unsupported(accepted.configuration().cluster());
                 if (unsupported != null) {
-                    yield refuseUnsupported(accepted, unsupported);
+                    yield refuseUnsupported(accepted, unsupported.text());
                 }
                 yield options.foreground() ? runInForeground(accepted, recorded) : startInBackground(accepted);
             }

@@ -6,10 +6,13 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.audit.Rehearsal;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationRemarks;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ConfigurationTest.Failure;
+import org.quorate.config.reading.NoticeCode;
 import org.quorate.engine.Node;
 
 /**
@@ -17,50 +20,56 @@ import org.quorate.engine.Node;
  *
  * @param notices warnings and errors, in order
  * @param failure how it would end, or {@code null} if the node would run
+ * @param error why it would end, or {@code null} if the node would run
  */
 public record StartProspect(
-        List<ConfigurationNotice> notices, @Nullable Failure failure) {
+        List<ConfigurationNotice> notices,
+        @Nullable Failure failure,
+        @Nullable ConfigurationError error) {
     static StartProspect of(ConfigurationResult result) {
         if (!(result instanceof ConfigurationResult.Accepted accepted)) {
-            return new StartProspect(List.of(), null);
+            return new StartProspect(List.of(), null, null);
         }
         List<ConfigurationNotice> notices = new ArrayList<>(
                 ConfigurationRemarks.of(accepted.map(), accepted.configuration().cluster()));
         String recording = RecordingSize.of(accepted.map()).remark();
         if (recording != null) {
-            notices.add(new ConfigurationNotice(Subsystem.MAIN, Level.WARNING, recording));
+            notices.add(new ConfigurationNotice(
+                    NoticeCode.VALUE_REPLACED, RecordingSize.KEY, Subsystem.MAIN, Level.WARNING, recording));
         }
-        String unsupported = Node.unsupported(accepted.configuration().cluster());
+        ConfigurationError unsupported =
+                Node.unsupported(accepted.configuration().cluster());
         if (unsupported != null) {
             return refused(notices, unsupported, "Daemon.refuseUnsupported");
         }
         if (!ProcessPrivileges.isPriorityValid(accepted.configuration().system())) {
             return refused(
-                    notices, invalidPriority(accepted.configuration().system().priority()), "Daemon.failPriority");
+                    notices,
+                    ConfigurationError.of(
+                            ErrorCode.INVALID_PRIORITY,
+                            invalidPriority(accepted.configuration().system().priority())),
+                    "Daemon.failPriority");
         }
         StartRehearsal rehearsal = StartRehearsal.of(accepted);
         notices.addAll(rehearsal.errors());
         return new StartProspect(
                 notices,
-                rehearsal.exitStatus() == 0 ? null : new Failure(rehearsal.exitStatus(), rehearsal.exitPlace()));
+                rehearsal.exitStatus() == 0 ? null : new Failure(rehearsal.exitStatus(), rehearsal.exitPlace()),
+                rehearsal.error());
     }
 
     /** The same for {@code quorate config check}: a {@link Rehearsal}. */
     public static Rehearsal.Outcome rehearse(ConfigurationResult.Accepted accepted) {
         StartProspect prospect = of(accepted);
-        List<String> texts =
-                prospect.notices.stream().map(ConfigurationNotice::text).toList();
-        return prospect.failure == null
-                ? new Rehearsal.Outcome(null, texts)
-                : new Rehearsal.Outcome(texts.getLast(), List.of());
+        return new Rehearsal.Outcome(prospect.error, prospect.error == null ? prospect.notices : List.of());
     }
 
     static String invalidPriority(String value) {
         return "Priority value " + value + " is invalid";
     }
 
-    private static StartProspect refused(List<ConfigurationNotice> notices, String reason, String place) {
-        notices.add(new ConfigurationNotice(Subsystem.MAIN, Level.ERROR, reason));
-        return new StartProspect(notices, new Failure(ExitStatus.CONFIGURATION, place));
+    private static StartProspect refused(List<ConfigurationNotice> notices, ConfigurationError error, String place) {
+        notices.add(new ConfigurationNotice(NoticeCode.ERROR, Subsystem.MAIN, Level.ERROR, error.text()));
+        return new StartProspect(notices, new Failure(ExitStatus.CONFIGURATION, place), error);
     }
 }

@@ -2,12 +2,16 @@ package org.quorate.daemon;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.ClusterConfiguration;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationResult;
+import org.quorate.config.reading.NoticeCode;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeEvent;
@@ -15,6 +19,7 @@ import org.quorate.engine.NodeOutputs;
 import org.quorate.engine.ReloadAnswer;
 import org.quorate.engine.StoredState;
 import org.quorate.runtime.host.SecureRandomSource;
+import org.quorate.services.Services;
 
 /**
  * Starts a node that has neither network nor disk nor clients: what its services refuse, {@code -t} can say. It is over before a real one
@@ -22,6 +27,7 @@ import org.quorate.runtime.host.SecureRandomSource;
  */
 final class StartRehearsal implements NodeOutputs {
     private final List<ConfigurationNotice> errors = new ArrayList<>();
+    private @Nullable ConfigurationError startError;
     private int exitStatus;
     private String exitPlace = "";
 
@@ -32,19 +38,29 @@ final class StartRehearsal implements NodeOutputs {
      */
     static StartRehearsal of(ConfigurationResult.Accepted accepted) {
         StartRehearsal rehearsal = new StartRehearsal();
-        new Node(
-                        accepted.configuration().cluster(),
-                        accepted.map(),
-                        StoredState.NEW,
-                        new SecureRandomSource(),
-                        rehearsal)
-                .start(0);
+        Node node = new Node(
+                accepted.configuration().cluster(),
+                accepted.map(),
+                StoredState.NEW,
+                new SecureRandomSource(),
+                rehearsal);
+        node.start(0);
+        rehearsal.startError = node.startError();
         return rehearsal;
     }
 
     /** 0 if the node would run. */
     int exitStatus() {
         return exitStatus;
+    }
+
+    /** Why the node would not run; {@code null} if it would. */
+    @Nullable
+    ConfigurationError error() {
+        if (startError != null || exitStatus == 0) {
+            return startError;
+        }
+        return ConfigurationError.of(ErrorCode.START_FAILED, errors.getFirst().text());
     }
 
     String exitPlace() {
@@ -64,8 +80,8 @@ final class StartRehearsal implements NodeOutputs {
     @Override
     public void log(LogEvent event) {
         // whoever asked ends with the last line himself
-        if (event.level().isShownAt(Level.ERROR) && !event.text().startsWith("Corosync Cluster Engine exiting")) {
-            errors.add(new ConfigurationNotice(event.subsystem(), event.level(), event.text()));
+        if (event.level().isShownAt(Level.ERROR) && !event.template().equals(Services.EXIT_TEMPLATE)) {
+            errors.add(new ConfigurationNotice(NoticeCode.ERROR, event.subsystem(), event.level(), event.text()));
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.cli.report.ConfigurationText;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
 import org.quorate.config.host.DefaultPaths;
@@ -47,9 +48,9 @@ final class ConfigCommand {
             }
             List<EffectiveValue> values = EffectiveValue.allOf(configured);
             System.out.print(json ? ConfigurationText.json(file, values) + '\n' : ConfigurationText.table(values));
-            String violation = EffectiveValue.valuesOf(configured).violation();
+            ConfigurationError violation = EffectiveValue.valuesOf(configured).violation();
             if (violation != null) {
-                throw new CommandFailure("no node starts with " + file + ": " + violation);
+                throw new CommandFailure("no node starts with " + file + ": " + violation.text());
             }
             return ExitCode.OK;
         }

@@ -35,7 +35,7 @@ final class ChangeEffects {
                     ? new Verdict(Change.Effect.RESTART, "of corosync-qdevice alone")
                     : Verdict.RELOAD;
         }
-        if (described.meaning().startsWith("no effect")) {
+        if (described.isIgnored()) {
             return new Verdict(Change.Effect.NONE, "");
         }
         if (described.equals(TotemKeys.TRANSPORT)) {

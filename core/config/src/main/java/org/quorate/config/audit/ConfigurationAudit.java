@@ -4,11 +4,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.ClusterConfiguration;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.file.LenientReading;
 import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 
@@ -19,11 +20,6 @@ import org.quorate.config.reading.ConfigurationResult;
 public final class ConfigurationAudit {
     /** Each round mends one kind of error, or one address of a node. */
     private static final int MAX_ROUNDS = 2000;
-
-    private static final List<Mending> MENDINGS = Stream.of(
-                    ProcessMendings.ALL, NodeMendings.ALL, TotemMendings.ALL, QuorumMendings.ALL)
-            .flatMap(List::stream)
-            .toList();
 
     private final Draft draft;
     private final Rehearsal rehearsal;
@@ -108,13 +104,13 @@ public final class ConfigurationAudit {
                         "",
                         "There is no " + kind + " '" + name + "', which a section uidgid names",
                         "Make that " + kind + ", or remove the line here or in uidgid.d"));
-        Set<String> tried = new HashSet<>();
-        String first = refusal();
-        String refusal = first;
+        Set<Attempt> tried = new HashSet<>();
+        ConfigurationError first = refusal();
+        ConfigurationError refusal = first;
         while (refusal != null
                 && tried.size() < MAX_ROUNDS
-                && tried.add(refusal + draft.problems().size())
-                && mend(refusal)) {
+                && tried.add(new Attempt(refusal, draft.problems().size()))
+                && Mendings.apply(draft, refusal)) {
             refusal = refusal();
         }
         if (refusal == null
@@ -122,22 +118,21 @@ public final class ConfigurationAudit {
                 && errors().isEmpty()
                 && !draft.machine().isAnyMachine()) {
             // whatever a mending has left unsaid, a refused file is never called good
-            draft.error("", first, "Mend this, and check again");
+            draft.error("", first.text(), "Mend this, and check again");
         } else if (refusal != null) {
-            draft.error("", refusal, "Mend this, and check again");
+            draft.error("", refusal.text(), "Mend this, and check again");
             KeyWarnings.addTo(draft);
         }
     }
 
-    private boolean mend(String refusal) {
-        return MENDINGS.stream().anyMatch(mending -> mending.tryOn(draft, refusal));
-    }
+    /** An error that comes again without a new problem in between was not corrected. */
+    private record Attempt(ConfigurationError error, int problems) {}
 
     /** Of the draft as it is. Without one the warnings are added. */
-    private @Nullable String refusal() {
+    private @Nullable ConfigurationError refusal() {
         ConfigurationResult result = ConfigurationReader.read(Draft.copyOf(draft.map()), draft.machine());
         if (result instanceof ConfigurationResult.Refused refused) {
-            return refused.text();
+            return refused.error();
         }
         ConfigurationResult.Accepted read = (ConfigurationResult.Accepted) result;
         Rehearsal.Outcome start = rehearsal.of(
@@ -151,11 +146,14 @@ public final class ConfigurationAudit {
         return start.refusal();
     }
 
-    /** Those that begin with a key. The others are among our own, with their lines. */
-    private void addDaemonsWarning(String text) {
-        String key = text.split(" ", 2)[0];
-        if (draft.has(key)) {
-            draft.warning(key, text, "Correct the line, or remove it");
+    /** Only warnings about a key are added. The audit finds the others itself, with their lines. */
+    private void addDaemonsWarning(ConfigurationNotice notice) {
+        if (draft.has(notice.key())) {
+            draft.warning(
+                    WarningCode.OF_DAEMON.with(notice.code(), draft.text(notice.key())),
+                    notice.key(),
+                    notice.text(),
+                    "Correct the line, or remove it");
         }
     }
 }

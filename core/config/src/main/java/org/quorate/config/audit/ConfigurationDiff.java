@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.Member;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.TotemKeys;
@@ -53,18 +54,23 @@ public record ConfigurationDiff(
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         warnOfVersion(before, after, !changes.isEmpty(), warnings);
-        Set<String> known = before.problems().stream()
-                .map(problem -> withoutLines(problem.what()))
+        Set<Identity> known = before.problems().stream()
+                .map(problem -> Identity.of(before, problem))
                 .collect(Collectors.toSet());
         after.problems().stream()
-                .filter(problem -> !known.contains(withoutLines(problem.what())))
+                .filter(problem -> !known.contains(Identity.of(after, problem)))
                 .forEach(problem -> warnings.add(problem.place() + ": " + problem.what()));
         return new ConfigurationDiff(
                 changes, effect, refusals.stream().distinct().toList(), List.copyOf(warnings));
     }
 
-    private static String withoutLines(String text) {
-        return text.replaceAll("line \\d+|node\\.\\d+", "");
+    /** What stays the same of a warning when lines are inserted or nodes change their order. */
+    private record Identity(String key, @Nullable Warning warning) {
+        static Identity of(ConfigurationAudit audit, Problem problem) {
+            return new Identity(
+                    problem.key().replaceFirst("^nodelist\\.node\\.\\d+", "nodelist.node"),
+                    audit.draft().warnings().get(problem));
+        }
     }
 
     private static ConfigurationAudit valid(ConfigurationAudit audit) throws Unusable {
@@ -132,7 +138,8 @@ public record ConfigurationDiff(
                         + " does not start with the old file, so its reload was not tried");
             } else if (ConfigurationReload.prepare(newPath, machine, running.map(), running.configuration())
                     instanceof ReloadResult.Refused refused) {
-                if (refused.text().matches(".*(No valid name found for local host|No interfaces defined)")) {
+                if (refused.error().code() == ErrorCode.LOCAL_NODE_NOT_LISTED
+                        || refused.error().code() == ErrorCode.NO_INTERFACES) {
                     warnings.add("node " + Integer.toUnsignedString(member.nodeId())
                             + " is in the list no more, and refuses the reload: stop it first");
                 } else {

@@ -2,7 +2,9 @@ package org.quorate.config.audit;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.file.LenientReading;
@@ -16,6 +18,7 @@ final class Draft {
     private final Cmap map;
     private final AssumedMachine machine;
     private final List<Problem> problems = new ArrayList<>();
+    private final Map<Problem, Warning> warnings = new LinkedHashMap<>();
 
     Draft(String path, LenientReading file, AssumedMachine machine) {
         this.path = path;
@@ -43,6 +46,11 @@ final class Draft {
 
     List<Problem> problems() {
         return problems;
+    }
+
+    /** The code and values of each problem that does not stop a node. */
+    Map<Problem, Warning> warnings() {
+        return warnings;
     }
 
     KeyValues values() {
@@ -135,14 +143,18 @@ final class Draft {
         }
     }
 
-    void warning(String key, String what, String remedy) {
-        add(Problem.Kind.WARNING, key, what, remedy);
+    void warning(Warning warning, String key, String what, String remedy) {
+        if (add(Problem.Kind.WARNING, key, what, remedy)) {
+            warnings.put(problems.getLast(), warning);
+        }
     }
 
     /** A key is blamed once: what else is said of it follows from the first problem, or from how that was mended. */
-    private void add(Problem.Kind kind, String key, String what, String remedy) {
+    private boolean add(Problem.Kind kind, String key, String what, String remedy) {
         if (key.isEmpty() || problems.stream().noneMatch(known -> known.key().equals(key))) {
             problems.add(new Problem(kind, path, lineOf(key), key, what, remedy));
+            return true;
         }
+        return false;
     }
 }

@@ -69,22 +69,29 @@ final class KeyWarnings {
         List<Integer> lines = draft.linesOf(key);
         if (path.equals("totem.interface.ringnumber")) {
             draft.warning(
+                    WarningCode.RING_NUMBER.with(),
                     key,
                     "ringnumber is corosync 2's word and is not read: the section is for link 0",
                     "Write linknumber in its place");
         } else if (OBSOLETE.matcher(path).matches()) {
             draft.warning(
+                    WarningCode.OBSOLETE_KEY.with(),
                     key,
                     key + " has no effect: it is of an older corosync, or of a part that Quorate does not have",
                     REMOVE);
         } else if (!isKnown(key)) {
-            draft.warning(key, key + " is not known and has no effect", remedyOfUnknown(path));
+            draft.warning(
+                    WarningCode.UNKNOWN_KEY.with(),
+                    key,
+                    key + " is not known and has no effect",
+                    remedyOfUnknown(path));
         } else if (described != null
-                && described.meaning().startsWith("no effect")
+                && described.isIgnored()
                 && !described.name().equals("cluster_uuid")) {
-            draft.warning(key, key + " has " + described.meaning(), REMOVE);
+            draft.warning(WarningCode.IGNORED_KEY.with(), key, key + " has " + described.meaning(), REMOVE);
         } else if (lines.size() > 1 && !path.equals("logging.subsys")) {
             draft.warning(
+                    WarningCode.DUPLICATE_KEY.with(),
                     key,
                     key + " is given in line " + lines.getFirst() + ", too; the last one counts",
                     "Remove one of them"
@@ -123,21 +130,28 @@ final class KeyWarnings {
         boolean isOfLogging = described.section().equals(ProcessKeys.LOGGING);
         if ((described.isFlag() || described.equals(TotemKeys.SECAUTH))
                 && !isOfLogging
-                && !List.of(described.rangeText().split(", ", -1)).contains(value)) {
+                && !described.words().contains(value)) {
             draft.warning(
+                    WarningCode.UNKNOWN_WORD.with(value),
                     key,
                     "'" + value + "' is not understood, so " + described.name() + " is " + described.defaultText(),
                     "Write one of these: " + described.rangeText());
         } else if (!transport.equals("knet")
                 && (described.name().startsWith("knet_") || described.equals(TotemKeys.LINK_MODE))) {
             draft.warning(
+                    WarningCode.KEY_OF_OTHER_TRANSPORT.with(transport),
                     key,
                     key + " has no effect with the transport " + transport,
                     REMOVE + ", or write 'transport: knet'");
-        } else if (!transport.equals("udp") && described.meaning().startsWith("udp:")) {
-            draft.warning(key, key + " has no effect with the transport " + transport, REMOVE);
+        } else if (!transport.equals("udp") && described.isForMulticast()) {
+            draft.warning(
+                    WarningCode.KEY_OF_OTHER_TRANSPORT.with(transport),
+                    key,
+                    key + " has no effect with the transport " + transport,
+                    REMOVE);
         } else if (!described.isSecret() && value.matches("(?s)\".*\"|.*\\s#.*|.*;")) {
             draft.warning(
+                    WarningCode.PUNCTUATION_IN_VALUE.with(value),
                     key,
                     "Quotes, semicolons and comments behind a value are part of it: " + described.name() + " is '"
                             + value + "'",

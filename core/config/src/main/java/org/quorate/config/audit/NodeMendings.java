@@ -3,13 +3,14 @@ package org.quorate.config.audit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.base.IpAddress;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.key.TotemKeys;
 import org.quorate.config.reading.AddressPreference;
 
@@ -19,28 +20,9 @@ final class NodeMendings {
     private static final Pattern HOST_NAME = Pattern.compile("(?![\\d.]+$)[\\w.-]+");
     private static final int MAX_KNET_ID = 65535;
 
-    static final List<Mending> ALL = List.of(
-            Mending.of(
-                    "failed to parse (node|bindnet) address '(.*)'",
-                    (draft, found) -> unresolved(draft, found.group(2))),
-            Mending.of("explicit nodeid|requires that a node ID", (draft, _) -> missingIds(draft)),
-            Mending.of("nodeid to be less than 65536", (draft, _) -> largeIds(draft)),
-            Mending.of("Nodeid (\\d+) appears twice", (draft, found) -> sameIds(draft, found.group(1))),
-            Mending.of(
-                    "No (interfaces defined|valid name found for local host|address found for local host)",
-                    NodeMendings::notListed),
-            Mending.of("all nodes must have a 'name'", (draft, _) -> missingNames(draft)),
-            // a link gets its port only if this node has an address on it
-            Mending.of(
-                    "Not all nodes have the same number of links|No multicast port specified",
-                    (draft, _) -> missingAddresses(draft)),
-            Mending.of(
-                    "Nodes for link (\\d) have different IP families",
-                    (draft, found) -> mixedFamilies(draft, "ring" + found.group(1) + "_addr")));
-
     private NodeMendings() {}
 
-    private static void unresolved(Draft draft, String text) {
+    static void unresolved(Draft draft, String text) {
         List<String> keys = draft.keysWith(ADDRESS, text);
         String version = draft.values().text(TotemKeys.IP_VERSION);
         if (keys.isEmpty()) {
@@ -97,7 +79,7 @@ final class NodeMendings {
                 .choose(number != null ? List.of(number) : draft.machine().resolve(draft.text(key)));
     }
 
-    private static void missingIds(Draft draft) {
+    static void missingIds(Draft draft) {
         for (String node : draft.nodes()) {
             if (id(draft, node) == 0) {
                 renumber(draft, node, draft.title(node) + " has no nodeid, or 0; knet and IPv6 need one");
@@ -105,7 +87,7 @@ final class NodeMendings {
         }
     }
 
-    private static void largeIds(Draft draft) {
+    static void largeIds(Draft draft) {
         for (String node : draft.nodes()) {
             if (id(draft, node) > MAX_KNET_ID) {
                 renumber(
@@ -116,7 +98,7 @@ final class NodeMendings {
         }
     }
 
-    private static void sameIds(Draft draft, String id) {
+    static void sameIds(Draft draft, String id) {
         List<String> same = draft.nodes().stream()
                 .filter(node -> draft.text(node + "nodeid").equals(id))
                 .toList();
@@ -152,20 +134,20 @@ final class NodeMendings {
         return Integer.toUnsignedLong((int) draft.map().getInteger(node + "nodeid", CmapType.U32, 0));
     }
 
-    private static void notListed(Draft draft, MatchResult found) {
+    static void notListed(Draft draft, ConfigurationError error) {
         String node =
                 draft.nodes().isEmpty() ? "nodelist.node.0." : draft.nodes().getFirst();
         if (draft.nodes().isEmpty()) {
             draft.error(
                     "",
-                    found.group() + ": there is no node list",
+                    error.summary() + ": there is no node list",
                     "Add a section 'nodelist' with a section 'node' for each machine, with name, nodeid and ring0_addr");
             draft.map().set(node + "nodeid", CmapValue.u32(1));
             draft.set(node + "name", "any");
             draft.set(
                     node + "ring0_addr",
                     draft.machine().inventAddress(isV6(draft, "ring0_addr")).toString());
-        } else if (found.group().contains("valid name")
+        } else if (error.code() == ErrorCode.LOCAL_NODE_NOT_LISTED
                 && draft.nodes().stream().anyMatch(any -> !draft.nameOf(any).isEmpty())) {
             draft.machineError(
                     "",
@@ -190,7 +172,7 @@ final class NodeMendings {
         draft.machine().assumeToBe(name, List.of());
     }
 
-    private static void missingNames(Draft draft) {
+    static void missingNames(Draft draft) {
         for (String node : draft.nodes()) {
             if (!draft.has(node + "name")) {
                 draft.error(
@@ -202,7 +184,7 @@ final class NodeMendings {
         }
     }
 
-    private static void missingAddresses(Draft draft) {
+    static void missingAddresses(Draft draft) {
         for (int link = 0; link < LinkParameters.MAX_LINKS; link++) {
             String key = "ring" + link + "_addr";
             List<String> without = draft.nodes().stream()
@@ -232,7 +214,7 @@ final class NodeMendings {
         draft.set(node + key, draft.machine().inventAddress(isV6(draft, key)).toString());
     }
 
-    private static void mixedFamilies(Draft draft, String key) {
+    static void mixedFamilies(Draft draft, String key) {
         boolean isV6 = isV6(draft, key);
         for (String node : draft.nodes()) {
             IpAddress address = address(draft, node + key).orElse(null);

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.config.error.ErrorCode;
 
 /**
  * A corosync.conf to be edited: comments, order, indentation, line ends and unknown keys are kept byte for byte, only what an edit
@@ -40,7 +41,9 @@ public final class ConfDocument {
                     open.push(section);
                 }
                 case CLOSE -> open.pop().footer = line.raw();
-                case BROKEN -> throw ConfSyntaxException.at(file, line.number(), ByteText.display(line.name()));
+                case BROKEN ->
+                    throw ConfSyntaxException.at(
+                            ErrorCode.MALFORMED_LINE, file, line.number(), ByteText.display(line.name()));
             }
         }
         return new ConfDocument(root);

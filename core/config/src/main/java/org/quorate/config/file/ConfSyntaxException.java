@@ -1,6 +1,8 @@
 package org.quorate.config.file;
 
 import java.nio.charset.StandardCharsets;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 
 /** A configuration file that cannot be stored; the message is the parser's exact text (spec 50 §3.2). */
 public final class ConfSyntaxException extends Exception {
@@ -10,32 +12,39 @@ public final class ConfSyntaxException extends Exception {
     private static final int MESSAGE_BUFFER = 384;
 
     private final int line;
-    private final String reason;
+    private final ConfigurationError error;
 
-    private ConfSyntaxException(String message, int line, String reason) {
-        super(message, null, false, false);
+    private ConfSyntaxException(ConfigurationError error, int line) {
+        super(error.text(), null, false, false);
         this.line = line;
-        this.reason = reason;
+        this.error = error;
     }
 
-    static ConfSyntaxException at(String file, int line, String reason) {
+    static ConfSyntaxException at(ErrorCode code, String file, int line, String reason) {
         String text = "parser error: " + file + ':' + line + ": " + reason;
         boolean fits = text.getBytes(StandardCharsets.UTF_8).length < MESSAGE_BUFFER;
-        return new ConfSyntaxException(fits ? text : "Can't format parser error message", line, reason);
+        return new ConfSyntaxException(
+                new ConfigurationError(code, "", reason, fits ? text : "Can't format parser error message"), line);
     }
 
     static ConfSyntaxException unreadable(String file, String reason) {
-        return new ConfSyntaxException("Can't read file " + file + ": " + reason, 0, "Can't read the file: " + reason);
+        return new ConfSyntaxException(
+                new ConfigurationError(
+                        ErrorCode.FILE_UNREADABLE,
+                        "",
+                        "Can't read the file: " + reason,
+                        "Can't read file " + file + ": " + reason),
+                0);
     }
 
     /** The text of the error. */
     public String text() {
-        return String.valueOf(getMessage());
+        return error.text();
     }
 
-    /** What is wrong, without the place. */
-    String reason() {
-        return reason;
+    /** The error with its code. Its summary does not name the file and the line. */
+    public ConfigurationError error() {
+        return error;
     }
 
     /** Line number counted from 1; 0 if the file could not be read. */

@@ -12,6 +12,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.Keys;
@@ -64,7 +65,7 @@ final class ConfigurationStore {
             case OPEN -> opened(next.name());
             case KEY -> keyRead(next.name(), next.value());
             case CLOSE -> closed(open.pop());
-            case BROKEN -> throw error(next.name());
+            case BROKEN -> throw error(ErrorCode.MALFORMED_LINE, next.name());
         }
     }
 
@@ -120,7 +121,7 @@ final class ConfigurationStore {
             case INTERFACE -> interfaceKey(path, value);
             case MEMBER -> {
                 if (!key.equals("memberaddr")) {
-                    throw error("Only memberaddr is allowed in member section");
+                    throw error(ErrorCode.KEY_NOT_ALLOWED, "Only memberaddr is allowed in member section");
                 }
                 memberAddresses.add(ByteText.value(value));
             }
@@ -195,14 +196,14 @@ final class ConfigurationStore {
 
     private void closeLoggerSubsystem() throws ConfSyntaxException {
         if (subsystem == null) {
-            throw error("No subsys key in logger_subsys directive");
+            throw error(ErrorCode.SECTION_INCOMPLETE, "No subsys key in logger_subsys directive");
         }
         putSubsystem("logging.logger_subsys." + subsystem + '.', subsystem);
     }
 
     private void closeLoggingDaemon() throws ConfSyntaxException {
         if (daemonName == null) {
-            throw error("No name key in logging_daemon directive");
+            throw error(ErrorCode.SECTION_INCOMPLETE, "No name key in logging_daemon directive");
         }
         if (daemonName.equals("corosync")) {
             if (subsystem == null) {
@@ -238,14 +239,16 @@ final class ConfigurationStore {
         Key described = Keys.find(path);
         String refusal = described == null ? null : described.refusal(value);
         if (refusal != null) {
-            throw error(refusal);
+            throw error(ErrorCode.INVALID_VALUE, refusal);
         }
         if (path.equals("totem.ip_dscp")) {
             Integer dscp = Dscp.parse(value);
             if (dscp == null) {
-                throw error(ByteText.display("Value of key \"" + shownKey
-                        + "\" is expected to be number (0..63) or symbolical dscp value, but \"" + value
-                        + "\" was given"));
+                throw error(
+                        ErrorCode.INVALID_VALUE,
+                        ByteText.display("Value of key \"" + shownKey
+                                + "\" is expected to be number (0..63) or symbolical dscp value, but \"" + value
+                                + "\" was given"));
             }
             return CmapValue.u8(dscp);
         }
@@ -256,7 +259,7 @@ final class ConfigurationStore {
     private CmapValue number(CmapType type, String shownKey, String value) throws ConfSyntaxException {
         CmapValue number = NumberText.parse(type, value);
         if (number == null) {
-            throw error(ByteText.display(NumberText.refusal(type, shownKey, value)));
+            throw error(ErrorCode.INVALID_VALUE, ByteText.display(NumberText.refusal(type, shownKey, value)));
         }
         return number;
     }
@@ -269,18 +272,20 @@ final class ConfigurationStore {
         StatusCode status = map.set(key, value);
         if (status != StatusCode.OK) {
             String shown = ByteText.display(key);
-            throw error("Can't store key \"" + shown + "\" into icmap, returned error is " + status.csName());
+            throw error(
+                    ErrorCode.INVALID_KEY_NAME,
+                    "Can't store key \"" + shown + "\" into icmap, returned error is " + status.csName());
         }
         origins.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(lines);
     }
 
     private void checkPath(Section section, String name, String reason) throws ConfSyntaxException {
         if (section.path.length() + name.length() + 1 >= PATH_BYTES) {
-            throw error(reason);
+            throw error(ErrorCode.PATH_TOO_LONG, reason);
         }
     }
 
-    private ConfSyntaxException error(String reason) {
-        return ConfSyntaxException.at(file, line, reason);
+    private ConfSyntaxException error(ErrorCode code, String reason) {
+        return ConfSyntaxException.at(code, file, line, reason);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.FileRead;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.Key;
@@ -98,22 +99,22 @@ public final class LenientReading {
             } catch (ConfSyntaxException refused) {
                 unopened = line.kind() == ConfLine.Kind.OPEN ? 1 : 0;
                 String key = line.kind() == ConfLine.Kind.KEY ? ByteText.display(store.pathOf(line.name())) : "";
-                flaw(path, key, refused, remedy(line, key, refused.reason()));
+                flaw(path, key, refused, remedy(line, key, refused.error().code()));
             }
         }
     }
 
-    private String remedy(ConfLine line, String key, String reason) {
-        if (reason.startsWith("Can't store key")) {
+    private String remedy(ConfLine line, String key, ErrorCode code) {
+        if (code == ErrorCode.INVALID_KEY_NAME) {
             return "Use only letters, digits and . _ - / in names of keys and sections, three or more; look for an invisible character, such as a no-break space";
         }
-        if (reason.endsWith("path too long")) {
+        if (code == ErrorCode.PATH_TOO_LONG) {
             return "Shorten the name, or look for a section that is not closed";
         }
         if (line.kind() == ConfLine.Kind.CLOSE) {
             return "Add that key to the section that ends here";
         }
-        if (reason.contains("Only ")) {
+        if (code == ErrorCode.KEY_NOT_ALLOWED) {
             return "Remove the line";
         }
         for (String value : meant(line.value())) {
@@ -151,7 +152,9 @@ public final class LenientReading {
     }
 
     private void flaw(String file, String key, ConfSyntaxException refused, String remedy) {
-        String reason = refused.reason().isEmpty() ? "4294967295 is nobody's id" : refused.reason();
+        String reason = refused.error().code() == ErrorCode.RESERVED_ACCOUNT_ID
+                ? "4294967295 is nobody's id"
+                : refused.error().summary();
         flaws.add(new Flaw(file, refused.line(), key, reason, remedy));
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.config.file;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.Account;
 import org.quorate.config.host.HostEnvironment;
 
@@ -33,13 +34,14 @@ final class UidGidStore {
                 case NOTHING -> {}
                 case OPEN -> {
                     if (!path.isEmpty() || !next.name().equals(SECTION)) {
-                        throw store.error("uidgid: Can't add subsection different than uidgid");
+                        throw store.error(
+                                ErrorCode.KEY_NOT_ALLOWED, "uidgid: Can't add subsection different than uidgid");
                     }
                     path = SECTION;
                 }
                 case KEY -> store.store(path.isEmpty() ? next.name() : path + '.' + next.name(), next.value());
                 case CLOSE -> path = "";
-                case BROKEN -> throw store.error(next.name());
+                case BROKEN -> throw store.error(ErrorCode.MALFORMED_LINE, next.name());
             }
         }
     }
@@ -57,7 +59,7 @@ final class UidGidStore {
                 key = "uidgid.config.gid.";
                 id = isNumber(value) ? number(value) : found(value, host.group(ByteText.display(value)), GROUPS);
             }
-            default -> throw error("uidgid: Only uid and gid are allowed items");
+            default -> throw error(ErrorCode.KEY_NOT_ALLOWED, "uidgid: Only uid and gid are allowed items");
         }
         map.set(key + Integer.toUnsignedString(id), CmapValue.u8(1));
     }
@@ -70,7 +72,7 @@ final class UidGidStore {
         int id = (int) Long.parseLong(value);
         if (id == -1) {
             // The original's marker of an error, which then has no text.
-            throw error("");
+            throw error(ErrorCode.RESERVED_ACCOUNT_ID, "");
         }
         return id;
     }
@@ -79,15 +81,19 @@ final class UidGidStore {
         return switch (account) {
             case Account.Found found -> found.id();
             case Account.Unknown() ->
-                throw error("The '" + ByteText.display(name) + "' " + database.kind + " is not found in "
-                        + database.file + ", please read the documentation.");
+                throw error(
+                        ErrorCode.UNKNOWN_ACCOUNT,
+                        "The '" + ByteText.display(name) + "' " + database.kind + " is not found in " + database.file
+                                + ", please read the documentation.");
             case Account.Failed failed ->
-                throw error(database.call + "(): " + failed.error().text());
+                throw error(
+                        ErrorCode.UNKNOWN_ACCOUNT,
+                        database.call + "(): " + failed.error().text());
         };
     }
 
-    private ConfSyntaxException error(String reason) {
-        return ConfSyntaxException.at(file, line, reason);
+    private ConfSyntaxException error(ErrorCode code, String reason) {
+        return ConfSyntaxException.at(code, file, line, reason);
     }
 
     private record Database(String kind, String file, String call) {}

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 
 /**
  * All there is to say about one key of corosync.conf. A {@link Section} begins the description, {@link #means} ends it, and nothing changes
@@ -41,6 +43,8 @@ public final class Key {
     private boolean isFlag;
     private boolean isPublished;
     private boolean isSecret;
+    private boolean isIgnored;
+    private boolean isForMulticast;
 
     Key(Section section, String name, CmapType type) {
         this.section = section;
@@ -153,6 +157,18 @@ public final class Key {
         return this;
     }
 
+    /** Marks a key that is stored but changes nothing. */
+    Key ignored() {
+        isIgnored = true;
+        return this;
+    }
+
+    /** Marks a key that only the transport udp reads. */
+    Key forMulticast() {
+        isForMulticast = true;
+        return this;
+    }
+
     /** Ends the description with the manual's words. */
     Key means(String text) {
         meaning = text;
@@ -229,6 +245,21 @@ public final class Key {
         return isSecret;
     }
 
+    /** Whether it is stored but changes nothing in Quorate. */
+    public boolean isIgnored() {
+        return isIgnored;
+    }
+
+    /** Whether only the transport udp reads it. */
+    public boolean isForMulticast() {
+        return isForMulticast;
+    }
+
+    /** The words that it knows; empty if it takes a number or any text. */
+    public List<String> words() {
+        return words;
+    }
+
     /** Why the parser refuses this text, or {@code null}. */
     public @Nullable String refusal(String text) {
         return knows(text) ? null : wordRefusal;
@@ -251,8 +282,10 @@ public final class Key {
         return increase.applyAsLong(others);
     }
 
-    Stream<String> violationsIn(KeyValues values) {
-        return checks.stream().flatMap(check -> Stream.ofNullable(check.violation(values.number(this), values)));
+    Stream<ConfigurationError> violationsIn(KeyValues values) {
+        return checks.stream()
+                .flatMap(check -> Stream.ofNullable(check.violation(values.number(this), values)))
+                .map(text -> ConfigurationError.of(ErrorCode.VALUE_OUT_OF_RANGE, path(), text));
     }
 
     @Override

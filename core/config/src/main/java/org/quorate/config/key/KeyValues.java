@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
 
 /** The effective values of keys: what a map has, else defaults and formulas (spec 50 §5.1). A view, which changes with the map. */
 public final class KeyValues {
@@ -103,7 +104,7 @@ public final class KeyValues {
     }
 
     /** The first value outside of repeated sections that is beyond its limits, or {@code null} (spec 50 §5.5 rows 13 to 22). */
-    public @Nullable String violation() {
+    public @Nullable ConfigurationError violation() {
         // the one key that the original checks out of its turn
         return Stream.concat(Stream.of(TotemKeys.MAX_NETWORK_DELAY_MS), Keys.all())
                 .filter(key -> !key.section().isRepeated())
@@ -113,7 +114,7 @@ public final class KeyValues {
     }
 
     /** Each way in which this value is beyond its limits. */
-    public List<String> violations(Key key) {
+    public List<ConfigurationError> violations(Key key) {
         return key.violationsIn(this).toList();
     }
 

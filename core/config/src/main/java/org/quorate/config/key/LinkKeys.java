@@ -37,16 +37,18 @@ public final class LinkKeys {
             .onReload(Reload.BY_LINK)
             .means("corosync has sctp, too");
     public static final Key BINDNETADDR =
-            INTERFACE.text("bindnetaddr").onReload(Reload.BY_LINK).means("no effect beside a node list");
+            INTERFACE.text("bindnetaddr").onReload(Reload.BY_LINK).ignored().means("no effect beside a node list");
     public static final Key BROADCAST = INTERFACE
             .text("broadcast")
             .flag(false)
             .onReload(Reload.BY_LINK)
+            .forMulticast()
             .means("udp: sends to 255.255.255.255 instead of a group");
     public static final Key MCASTADDR = INTERFACE
             .text("mcastaddr")
             .derived("with udp from cluster_name")
             .onReload(Reload.BY_LINK)
+            .forMulticast()
             .means("udp: the multicast group");
     public static final Key MCASTPORT = INTERFACE
             .number("mcastport", CmapType.U16)
@@ -58,6 +60,7 @@ public final class LinkKeys {
             .u8("ttl")
             .byDefault(1)
             .onReload(Reload.BY_LINK)
+            .forMulticast()
             .means("udp: multicasts pass one router less than this");
 
     private LinkKeys() {}

@@ -39,7 +39,7 @@ public final class ProcessKeys {
             LOGGING.text("debug").oneOf("on", "off", "trace").byDefault("off").means("adds lines for developers");
     public static final Key SUBSYS =
             LOGGING.text("subsys").means("in a section logger_subsys: the part, such as TOTEM, that its keys are for");
-    public static final Key TAGS = LOGGING.text("tags").means("no effect");
+    public static final Key TAGS = LOGGING.text("tags").ignored().means("no effect");
 
     public static final Key MOVE_TO_ROOT_CGROUP = SYSTEM.text("move_to_root_cgroup")
             .oneOf("yes", "no", "auto")

@@ -40,7 +40,7 @@ public final class QuorumKeys {
             .onReload(Reload.STORED)
             .means("keeps the highest expected votes on disk; allow_downscale does so, too");
     public static final Key LEAVING_TIMEOUT_MS =
-            QUORUM.millis("leaving_timeout").means("no effect");
+            QUORUM.millis("leaving_timeout").ignored().means("no effect");
     public static final Key ALLOW_UNSAFE_TWO_NODE = QUORUM.text("allow_unsafe_two_node")
             .flag(false)
             .means("Quorate's own: accepts two_node with more than two nodes, as corosync does");

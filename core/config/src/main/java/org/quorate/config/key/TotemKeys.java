@@ -22,7 +22,7 @@ public final class TotemKeys {
     public static final Key VERSION =
             TOTEM.u32("version").range("2").onReload(Reload.FIXED).means("of the file's format; required");
     public static final Key THREADS =
-            TOTEM.u32("threads").onReload(Reload.FIXED).means("no effect");
+            TOTEM.u32("threads").onReload(Reload.FIXED).ignored().means("no effect");
     public static final Key IP_VERSION = TOTEM.text("ip_version")
             .oneOf("ipv4", "ipv6", "ipv6-4", "ipv4-6")
             .orRefused("Invalid ip_version type")
@@ -35,7 +35,7 @@ public final class TotemKeys {
             .onReload(Reload.FIXED)
             .means("class of traffic of the ring's packets; corosync has it from 3.1.10 on");
     public static final Key RRP_MODE =
-            TOTEM.text("rrp_mode").onReload(Reload.FIXED).means("no effect; of corosync 2");
+            TOTEM.text("rrp_mode").onReload(Reload.FIXED).ignored().means("no effect; of corosync 2");
     public static final Key NETMTU = TOTEM.u32("netmtu")
             .unit("bytes")
             .derived("65536 with knet, else 1500", others -> isTransport(others, "knet") ? 65536 : 1500)
@@ -149,6 +149,7 @@ public final class TotemKeys {
             .zeroIsDefault()
             .atLeast(MIN_TIMEOUT_MS, "downcheck timeout")
             .published()
+            .ignored()
             .means("no effect here; corosync looks this often at an interface that is down");
     public static final Key FAIL_RECV_CONST = TOTEM.u32("fail_recv_const")
             .unit("rotations")
@@ -274,15 +275,15 @@ public final class TotemKeys {
                     "Quorate's own, among its nodes on knet: how long the only sender may keep the token; unsafe for clients that treat delivery as an acknowledgement");
 
     static {
-        TOTEM.u32("nodeid").means("no effect; ids are in the node list");
-        TOTEM.text("cluster_uuid").means("no effect; pcs writes it");
+        TOTEM.u32("nodeid").ignored().means("no effect; ids are in the node list");
+        TOTEM.text("cluster_uuid").ignored().means("no effect; pcs writes it");
         for (String name : List.of(
                 "rrp_token_expired_timeout",
                 "rrp_problem_count_timeout",
                 "rrp_problem_count_threshold",
                 "rrp_problem_count_mcast_threshold",
                 "rrp_autorecovery_check_timeout")) {
-            TOTEM.u32(name).means("no effect; of corosync 2");
+            TOTEM.u32(name).ignored().means("no effect; of corosync 2");
         }
     }
 

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
@@ -71,7 +73,7 @@ public final class LoggingReader {
             case "on" -> LoggingConfiguration.Timestamp.ON;
             case "off" -> LoggingConfiguration.Timestamp.OFF;
             case "hires" -> LoggingConfiguration.Timestamp.HIRES;
-            default -> throw new LoggingException("unknown value for timestamp");
+            default -> throw invalidValue(SECTION + "timestamp", "unknown value for timestamp");
         };
         boolean blackbox = onOff(SECTION, "blackbox", true);
         LogSettings defaults = settings(SECTION, LogSettings.DEFAULT);
@@ -92,7 +94,8 @@ public final class LoggingReader {
             }
             count += KNOWN_SUBSYSTEMS.contains(name) ? 0 : 1;
             if (count > MAX_SUBSYSTEMS || name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-                throw new LoggingException("unable to create new logging subsystem");
+                throw new LoggingException(ConfigurationError.of(
+                        ErrorCode.INVALID_LOG_SUBSYSTEM, "unable to create new logging subsystem"));
             }
             subsystems.put(name, settings(SUBSYSTEMS + name + '.', defaults));
         }
@@ -107,7 +110,7 @@ public final class LoggingReader {
         String logfile = logfile(prefix, inherited.logfile());
         String facility = text(prefix, "syslog_facility", inherited.syslogFacility());
         if (!FACILITIES.contains(facility)) {
-            throw new LoggingException("unknown syslog facility specified");
+            throw invalidValue(prefix + "syslog_facility", "unknown syslog facility specified");
         }
         Level level = priority(prefix, "syslog_level", "syslog level", inherited.syslogPriority());
         Level syslogPriority = priority(prefix, "syslog_priority", "syslog priority", level);
@@ -119,7 +122,7 @@ public final class LoggingReader {
                 case "on" -> Level.DEBUG;
                 case "trace" -> Level.TRACE;
                 case "off" -> null;
-                default -> throw new LoggingException("unknown value for debug");
+                default -> throw invalidValue(prefix + "debug", "unknown value for debug");
             };
         }
         return new LogSettings(
@@ -133,8 +136,10 @@ public final class LoggingReader {
         }
         SystemError error = host.openLogFile(path);
         if (error != null) {
-            throw new LoggingException(
-                    "Can't open logfile '" + path + "' for reason: " + error.text() + " (" + error.number() + ')');
+            throw new LoggingException(ConfigurationError.of(
+                    ErrorCode.LOG_FILE_UNUSABLE,
+                    path,
+                    "Can't open logfile '" + path + "' for reason: " + error.text() + " (" + error.number() + ')'));
         }
         return path;
     }
@@ -143,7 +148,7 @@ public final class LoggingReader {
         return switch (text(prefix, key, inherited ? "on" : "off")) {
             case "on" -> true;
             case "off" -> false;
-            default -> throw new LoggingException("unknown value for " + key);
+            default -> throw invalidValue(prefix + key, "unknown value for " + key);
         };
     }
 
@@ -151,7 +156,7 @@ public final class LoggingReader {
         return switch (text(prefix, key, inherited ? "yes" : "no")) {
             case "yes", "on" -> true;
             case "no", "off" -> false;
-            default -> throw new LoggingException("unknown value for " + key);
+            default -> throw invalidValue(prefix + key, "unknown value for " + key);
         };
     }
 
@@ -169,12 +174,16 @@ public final class LoggingReader {
             case "notice" -> Level.NOTICE;
             case "info" -> Level.INFO;
             case "debug" -> Level.DEBUG;
-            default -> throw new LoggingException("unknown " + shown + " specified");
+            default -> throw invalidValue(prefix + key, "unknown " + shown + " specified");
         };
     }
 
     private String text(String prefix, String key, String absent) {
         String value = map.getString(prefix + key);
         return value == null ? absent : value;
+    }
+
+    private static LoggingException invalidValue(String key, String summary) {
+        return new LoggingException(ConfigurationError.of(ErrorCode.INVALID_LOGGING_VALUE, key, summary));
     }
 }

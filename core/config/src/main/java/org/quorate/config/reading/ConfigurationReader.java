@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.config.SystemConfiguration;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
 import org.quorate.config.host.HostEnvironment;
@@ -29,7 +31,7 @@ public final class ConfigurationReader {
         try {
             map = ConfigurationFiles.load(path, host);
         } catch (ConfSyntaxException e) {
-            return refused(ReadStage.FILES, e.text(), LoggingConfiguration.DEFAULT, List.of());
+            return refused(ReadStage.FILES, e.error(), LoggingConfiguration.DEFAULT, List.of());
         }
         return read(map, host);
     }
@@ -40,14 +42,19 @@ public final class ConfigurationReader {
         try {
             logging = LoggingReader.read(map, host);
         } catch (LoggingException e) {
-            String text = "parse error in config: " + e.reason() + '.';
-            return refused(ReadStage.LOGGING, text, LoggingConfiguration.DEFAULT, List.of());
+            ConfigurationError invalid =
+                    e.error().withPrefix(TotemValidation.PREFIX).withSuffix(".");
+            return refused(ReadStage.LOGGING, invalid, LoggingConfiguration.DEFAULT, List.of());
         }
         SystemConfiguration system = SystemConfiguration.of(map);
         SystemError error = host.enterDirectory(system.stateDirectory());
         if (error != null) {
             String text = "Cannot chdir to state directory " + system.stateDirectory() + ". " + error.text();
-            return refused(ReadStage.STATE_DIRECTORY, text, logging, List.of());
+            return refused(
+                    ReadStage.STATE_DIRECTORY,
+                    ConfigurationError.of(ErrorCode.STATE_DIRECTORY_UNUSABLE, system.stateDirectory(), text),
+                    logging,
+                    List.of());
         }
         return readTotem(map, host, logging, system);
     }
@@ -59,13 +66,13 @@ public final class ConfigurationReader {
         try {
             reading = TotemReader.read(map, host, notices);
         } catch (RefusedException e) {
-            return refused(ReadStage.TOTEM, e.text(), logging, notices);
+            return refused(ReadStage.TOTEM, e.error(), logging, notices);
         }
-        String violation = TotemValidation.check(reading);
+        ConfigurationError violation = TotemValidation.check(reading);
         if (violation != null) {
             return refused(ReadStage.VALIDATION, violation, logging, notices);
         }
-        String unsafe = QuorumSafety.violation(map);
+        ConfigurationError unsafe = QuorumSafety.violation(map);
         if (unsafe != null) {
             return refused(ReadStage.QUORUM_SAFETY, unsafe, logging, notices);
         }
@@ -76,7 +83,10 @@ public final class ConfigurationReader {
     }
 
     private static ConfigurationResult refused(
-            ReadStage stage, String text, LoggingConfiguration logging, List<ConfigurationNotice> notices) {
-        return new ConfigurationResult.Refused(stage, text, logging, notices);
+            ReadStage stage,
+            ConfigurationError error,
+            LoggingConfiguration logging,
+            List<ConfigurationNotice> notices) {
+        return new ConfigurationResult.Refused(stage, error, logging, notices);
     }
 }

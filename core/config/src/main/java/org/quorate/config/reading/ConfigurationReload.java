@@ -23,6 +23,8 @@ import org.quorate.config.MulticastParameters;
 import org.quorate.config.Transport;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
 import org.quorate.config.host.HostEnvironment;
@@ -78,7 +80,7 @@ public final class ConfigurationReload {
             fresh = ConfigurationFiles.load(path, host);
         } catch (ConfSyntaxException e) {
             ConfigurationNotice notice = error(Subsystem.CFG, "Unable to reload config file: " + e.text());
-            return new ReloadResult.Refused(e.text(), List.of(notice));
+            return new ReloadResult.Refused(e.error(), List.of(notice));
         }
         return new ConfigurationReload(host, live, running).judge(fresh);
     }
@@ -103,7 +105,7 @@ public final class ConfigurationReload {
                     .filter(key -> fresh.get(key) == null)
                     .forEach(removed::add);
         }
-        String unsafe = QuorumSafety.violation(fresh);
+        ConfigurationError unsafe = QuorumSafety.violation(fresh);
         List<String> refusedKeys = dropFixedKeys(fresh);
         Map<String, CmapValue> sinceStart = sinceStart();
         AT_START.stream()
@@ -115,14 +117,14 @@ public final class ConfigurationReload {
         try {
             reading = read(fresh);
         } catch (RefusedException e) {
-            return refused(e.text());
+            return refused(e.error());
         }
-        String violation = TotemValidation.reload(reading);
+        ConfigurationError violation = TotemValidation.reload(reading);
         if (violation != null) {
-            return refused("Configuration is not valid: " + violation);
+            return refused(violation.withPrefix("Configuration is not valid: "));
         }
         if (unsafe != null) {
-            return refused("Configuration is not valid: " + unsafe);
+            return refused(unsafe.withPrefix("Configuration is not valid: "));
         }
         reading.publish(fresh);
         // Written by the reading, so what was in the running map only because it is derived is not gone.
@@ -206,7 +208,7 @@ public final class ConfigurationReload {
 
     private void atNextStart(Level level, String text) {
         pending.add(text);
-        notices.add(new ConfigurationNotice(Subsystem.CFG, level, text));
+        notices.add(new ConfigurationNotice(NoticeCode.RESTART_NEEDED, Subsystem.CFG, level, text));
     }
 
     private TotemReading read(Cmap fresh) throws RefusedException {
@@ -215,17 +217,17 @@ public final class ConfigurationReload {
         try {
             reading = TotemReader.reread(fresh, host, cluster.transport(), running.addressPreference(), notices);
         } catch (RefusedException e) {
-            throw new RefusedException("Cannot configure new interface definitions: " + e.text());
+            throw new RefusedException(e.error().withPrefix("Cannot configure new interface definitions: "));
         }
         checkWorkingLinks(reading);
         try {
             reading = reading.withCrypto(CryptoReader.read(fresh, host));
         } catch (RefusedException e) {
-            throw new RefusedException("Crypto configuration is not valid: " + e.text());
+            throw new RefusedException(e.error().withPrefix("Crypto configuration is not valid: "));
         }
         if (cluster.transport() != Transport.KNET && reading.crypto().isEnabled()) {
-            throw new RefusedException("Crypto configuration is not valid: "
-                    + "crypto_cipher & crypto_hash are only valid for the Knet transport.");
+            throw new RefusedException(
+                    TotemValidation.CRYPTO_NEEDS_KNET.withPrefix("Crypto configuration is not valid: "));
         }
         return reading;
     }
@@ -257,14 +259,18 @@ public final class ConfigurationReload {
             }
         }
         if (changed) {
-            throw new RefusedException("Cannot configure new interface definitions: To reconfigure an interface it must"
-                    + " be deleted and recreated. A working interface needs to be available to corosync at all times");
+            throw new RefusedException(
+                    ErrorCode.LINK_CHANGED,
+                    "Cannot configure new interface definitions: To reconfigure an interface it must"
+                            + " be deleted and recreated. A working interface needs to be available to corosync at all times");
         }
         if (reading.local().found()
                 && reading.localNodeId() != running.cluster().localNodeId()) {
-            throw new RefusedException("Cannot configure new interface definitions: the nodeid of the running node is "
-                    + Integer.toUnsignedString(running.cluster().localNodeId()) + " and cannot be changed to "
-                    + Integer.toUnsignedString(reading.localNodeId()));
+            throw new RefusedException(
+                    ErrorCode.LOCAL_NODE_ID_CHANGED,
+                    "Cannot configure new interface definitions: the nodeid of the running node is "
+                            + Integer.toUnsignedString(running.cluster().localNodeId()) + " and cannot be changed to "
+                            + Integer.toUnsignedString(reading.localNodeId()));
         }
     }
 
@@ -283,6 +289,7 @@ public final class ConfigurationReload {
             return LoggingReader.read(fresh, host);
         } catch (LoggingException e) {
             notices.add(new ConfigurationNotice(
+                    NoticeCode.LOGGING_UNCHANGED,
                     Subsystem.CFG,
                     Level.WARNING,
                     "Logging configuration is not valid and was not changed: " + e.reason()));
@@ -300,12 +307,12 @@ public final class ConfigurationReload {
         return changed;
     }
 
-    private ReloadResult refused(String text) {
-        notices.add(error(Subsystem.CFG, text));
-        return new ReloadResult.Refused(text, notices);
+    private ReloadResult refused(ConfigurationError reason) {
+        notices.add(error(Subsystem.CFG, reason.text()));
+        return new ReloadResult.Refused(reason, notices);
     }
 
     private static ConfigurationNotice error(Subsystem subsystem, String text) {
-        return new ConfigurationNotice(subsystem, Level.ERROR, text);
+        return new ConfigurationNotice(NoticeCode.ERROR, subsystem, Level.ERROR, text);
     }
 }

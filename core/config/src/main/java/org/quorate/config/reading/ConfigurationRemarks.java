@@ -32,28 +32,33 @@ public final class ConfigurationRemarks {
 
     /** @param map what the files configure; keys that were derived do not matter */
     public static List<ConfigurationNotice> of(Cmap map, ClusterConfiguration cluster) {
-        Set<String> texts = new LinkedHashSet<>();
+        Set<ConfigurationNotice> notices = new LinkedHashSet<>();
         for (LinkParameters link : cluster.knet().links()) {
             String loopback = loopback(map, cluster, link.link());
             if (loopback != null) {
-                texts.add(loopback);
+                notices.add(warning(NoticeCode.LOOPBACK_ADDRESS, "", loopback));
             }
         }
         if (map.get(RING_NUMBER) != null
                 && (cluster.knet().links().size() > 1 || !"0".equals(map.getString(RING_NUMBER)))) {
-            texts.add("totem.interface.ringnumber is not known: an interface section without linknumber is for link 0,"
-                    + " and the last such section counts. Write linknumber instead of ringnumber");
+            notices.add(warning(
+                    NoticeCode.UNKNOWN_KEY,
+                    RING_NUMBER,
+                    "totem.interface.ringnumber is not known: an interface section without linknumber is for link 0,"
+                            + " and the last such section counts. Write linknumber instead of ringnumber"));
         }
         for (String key : map.withPrefix("").keySet()) {
             String misspelt = misspelt(key);
             if (misspelt != null) {
-                texts.add(misspelt);
+                notices.add(warning(NoticeCode.UNKNOWN_KEY, key, misspelt));
             }
         }
-        texts.addAll(withoutEffect(map));
-        return texts.stream()
-                .map(text -> new ConfigurationNotice(Subsystem.MAIN, Level.WARNING, text))
-                .toList();
+        withoutEffect(map).forEach(text -> notices.add(warning(NoticeCode.UNSUPPORTED_SECTION, "", text)));
+        return List.copyOf(notices);
+    }
+
+    private static ConfigurationNotice warning(NoticeCode code, String key, String text) {
+        return new ConfigurationNotice(code, key, Subsystem.MAIN, Level.WARNING, text);
     }
 
     private static @Nullable String misspelt(String key) {

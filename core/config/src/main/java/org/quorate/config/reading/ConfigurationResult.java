@@ -2,6 +2,7 @@ package org.quorate.config.reading;
 
 import java.util.List;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.logging.LoggingConfiguration;
 
 /** Outcome of reading a configuration for a start. */
@@ -25,13 +26,18 @@ public sealed interface ConfigurationResult {
     /**
      * The configuration cannot be used.
      *
-     * @param text the complete error line
      * @param logging how to log it; the default before {@link ReadStage#STATE_DIRECTORY}
      */
-    record Refused(ReadStage stage, String text, LoggingConfiguration logging, List<ConfigurationNotice> notices)
+    record Refused(
+            ReadStage stage, ConfigurationError error, LoggingConfiguration logging, List<ConfigurationNotice> notices)
             implements ConfigurationResult {
         public Refused {
             notices = List.copyOf(notices);
+        }
+
+        /** The complete error line. */
+        public String text() {
+            return error.text();
         }
     }
 }

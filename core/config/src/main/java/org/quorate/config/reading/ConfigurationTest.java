@@ -16,12 +16,16 @@ import org.quorate.config.logging.LoggingConfiguration.Timestamp;
 public final class ConfigurationTest {
     private static final Origin NORMAL_EXIT = new Origin("util.c", "_corosync_exit_error", 132);
     private static final Origin ERROR_EXIT = new Origin("util.c", "_corosync_exit_error", 135);
-    /** Warnings by how they begin, with the line of the original that writes them. */
-    private static final Map<String, Integer> WARNING_LINES = Map.of(
-            "member section is used together", 1421,
-            "member section is deprecated", 1425,
-            "nodeid in totem section", 1429,
-            "interface section bindnetaddr", 1434);
+    /** The line of corosync's main.c that logs each warning. */
+    private static final Map<NoticeCode, Integer> WARNING_LINES = Map.of(
+            NoticeCode.MEMBERS_IGNORED,
+            1421,
+            NoticeCode.MEMBERS_DEPRECATED,
+            1425,
+            NoticeCode.TOTEM_NODE_ID_IGNORED,
+            1429,
+            NoticeCode.BIND_ADDRESS_IGNORED,
+            1434);
 
     private static final int LAST_WARNING_LINE = 1439;
 
@@ -90,14 +94,14 @@ public final class ConfigurationTest {
                 test.logAll(remarks);
                 if (failure != null) {
                     test.log(
-                            Subsystem.MAIN,
+                            NoticeCode.EXIT,
                             Level.ERROR,
                             "Corosync Cluster Engine exiting with status " + failure.exitStatus + " at " + failure.place
                                     + '.',
                             ERROR_EXIT);
                     yield test.outcome(failure.exitStatus);
                 }
-                test.log(Subsystem.MAIN, Level.NOTICE, "Corosync Cluster Engine exiting normally", NORMAL_EXIT);
+                test.log(NoticeCode.EXIT, Level.NOTICE, "Corosync Cluster Engine exiting normally", NORMAL_EXIT);
                 yield test.outcome(0);
             }
             case ConfigurationResult.Refused refused -> {
@@ -107,11 +111,11 @@ public final class ConfigurationTest {
                 ConfigurationTest test = new ConfigurationTest(refused.logging(), timestamps);
                 test.logAll(refused.notices());
                 test.log(
-                        Subsystem.MAIN,
+                        NoticeCode.ERROR,
                         Level.ERROR,
                         refused.text(),
                         Origin.main(refused.stage().errorLine()));
-                test.log(Subsystem.MAIN, Level.ERROR, refused.stage().exitLine(), ERROR_EXIT);
+                test.log(NoticeCode.EXIT, Level.ERROR, refused.stage().exitLine(), ERROR_EXIT);
                 yield test.outcome(refused.stage().exitStatus());
             }
         };
@@ -119,20 +123,18 @@ public final class ConfigurationTest {
 
     private void logAll(List<ConfigurationNotice> notices) {
         for (ConfigurationNotice notice : notices) {
-            log(notice.subsystem(), notice.level(), notice.text(), warningOrigin(notice.text()));
+            log(notice, Origin.main(WARNING_LINES.getOrDefault(notice.code(), LAST_WARNING_LINE)));
         }
     }
 
-    private static Origin warningOrigin(String text) {
-        return Origin.main(WARNING_LINES.entrySet().stream()
-                .filter(entry -> text.startsWith(entry.getKey()))
-                .mapToInt(Map.Entry::getValue)
-                .findFirst()
-                .orElse(LAST_WARNING_LINE));
+    private void log(NoticeCode code, Level level, String text, Origin origin) {
+        log(new ConfigurationNotice(code, Subsystem.MAIN, level, text), origin);
     }
 
-    private void log(Subsystem subsystem, Level level, String text, Origin origin) {
-        logged.add(new ConfigurationNotice(subsystem, level, text));
+    private void log(ConfigurationNotice notice, Origin origin) {
+        logged.add(notice);
+        Subsystem subsystem = notice.subsystem();
+        Level level = notice.level();
         LogSettings settings = logging.of(subsystem.name());
         if (!settings.toStderr() || !level.isShownAt(settings.fileThreshold())) {
             return;
@@ -144,7 +146,7 @@ public final class ConfigurationTest {
                 .append(" [")
                 .append(padded(subsystem.name(), 6))
                 .append("] ");
-        stderr.append(shown(origin)).append(text).append('\n');
+        stderr.append(shown(origin)).append(notice.text()).append('\n');
     }
 
     private String shown(Origin origin) {

@@ -8,6 +8,7 @@ import org.quorate.config.CryptoParameters.Hash;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.FileRead;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.KeyValues;
@@ -26,10 +27,11 @@ final class CryptoReader {
         Hash hash = Hash.valueOf(values.text(TotemKeys.CRYPTO_HASH).toUpperCase(Locale.ROOT));
         String model = values.text(TotemKeys.CRYPTO_MODEL);
         if (!model.equals("nss") && !model.equals("openssl")) {
-            throw new RefusedException("invalid crypto_model");
+            throw new RefusedException(ErrorCode.INVALID_CRYPTO_MODEL, "invalid crypto_model");
         }
         if (cipher != Cipher.NONE && hash == Hash.NONE) {
-            throw new RefusedException("crypto_cipher requires crypto_hash with value other than none");
+            throw new RefusedException(
+                    ErrorCode.CIPHER_WITHOUT_HASH, "crypto_cipher requires crypto_hash with value other than none");
         }
         byte[] key = hash == Hash.NONE ? new byte[0] : key(map, host);
         return new CryptoParameters(model, cipher, hash, key);
@@ -46,10 +48,10 @@ final class CryptoReader {
         }
         // The terminating NUL of the text is part of the key.
         if (inline.length() > MAX_KEY_BYTES) {
-            throw new RefusedException("key is too long");
+            throw new RefusedException(ErrorCode.INVALID_KEY_LENGTH, "key is too long");
         }
         if (inline.length() < MIN_KEY_BYTES) {
-            throw new RefusedException("key is too short");
+            throw new RefusedException(ErrorCode.INVALID_KEY_LENGTH, "key is too short");
         }
         return inline.toBytes();
     }
@@ -59,16 +61,23 @@ final class CryptoReader {
             case FileRead.Content content -> {
                 byte[] bytes = content.bytes();
                 if (bytes.length < MIN_KEY_BYTES) {
-                    throw new RefusedException("Could only read " + bytes.length * 8 + " bits of minimum "
-                            + MIN_KEY_BYTES * 8 + " bits from " + path + '.');
+                    throw new RefusedException(
+                            ErrorCode.KEY_FILE_UNUSABLE,
+                            path,
+                            "Could only read " + bytes.length * 8 + " bits of minimum " + MIN_KEY_BYTES * 8
+                                    + " bits from " + path + '.');
                 }
                 yield Arrays.copyOf(bytes, Math.min(bytes.length, MAX_KEY_BYTES));
             }
             case FileRead.NotOpened failed ->
                 throw new RefusedException(
+                        ErrorCode.KEY_FILE_UNUSABLE,
+                        path,
                         "Could not open " + path + ": " + failed.error().text());
             case FileRead.NotRead failed ->
                 throw new RefusedException(
+                        ErrorCode.KEY_FILE_UNUSABLE,
+                        path,
                         "Could not read " + path + ": " + failed.error().text());
         };
     }

@@ -7,6 +7,7 @@ import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.TotemKeys;
 
@@ -46,6 +47,7 @@ public record LiveTotemValues(
                 cluster.totem().changedTo(values),
                 knet,
                 cluster.ipDscp());
-        return new LiveTotemValues(next, TotemValidation.values(values));
+        ConfigurationError violation = TotemValidation.values(values);
+        return new LiveTotemValues(next, violation == null ? null : violation.text());
     }
 }

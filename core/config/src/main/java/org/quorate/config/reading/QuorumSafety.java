@@ -2,6 +2,8 @@ package org.quorate.config.reading;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.QuorumKeys;
 
@@ -23,7 +25,7 @@ public final class QuorumSafety {
     private QuorumSafety() {}
 
     /** Why the options of a map are unsafe, or {@code null}. */
-    public static @Nullable String violation(Cmap map) {
+    public static @Nullable ConfigurationError violation(Cmap map) {
         if (!"corosync_votequorum".equals(map.getString("quorum.provider"))) {
             return null;
         }
@@ -34,9 +36,13 @@ public final class QuorumSafety {
             long nodes = NodeEntry.all(map).size();
             long votes = Math.max(nodes, values.number(QuorumKeys.EXPECTED_VOTES));
             if (votes > TWO_NODES) {
-                return "quorum.two_node is for clusters of two nodes, but there are " + votes
-                        + ": both halves of a split cluster could be quorate. Remove two_node, or set"
-                        + " quorum.allow_unsafe_two_node: yes to run like corosync.";
+                return ConfigurationError.of(
+                                ErrorCode.UNSAFE_TWO_NODE,
+                                "two_node is for clusters of two nodes, but there are " + votes
+                                        + ": both halves of a split cluster could be quorate")
+                        .withPrefix("quorum.")
+                        .withSuffix(
+                                ". Remove two_node, or set quorum.allow_unsafe_two_node: yes to run like corosync.");
             }
         }
         String list = map.getString("quorum.auto_tie_breaker_node");
@@ -44,9 +50,13 @@ public final class QuorumSafety {
                 && isListOfSeveral(list)
                 && !values.isOn(QuorumKeys.WAIT_FOR_ALL)
                 && !values.isOn(QuorumKeys.ALLOW_UNSAFE_AUTO_TIE_BREAKER)) {
-            return "quorum.auto_tie_breaker_node with a list of nodes needs quorum.wait_for_all: 1, else both halves of a"
-                    + " cluster that starts split could be quorate. Set wait_for_all, or set"
-                    + " quorum.allow_unsafe_auto_tie_breaker: yes to run like corosync.";
+            return ConfigurationError.of(
+                            ErrorCode.UNSAFE_TIE_BREAKER_LIST,
+                            "auto_tie_breaker_node with a list of nodes needs quorum.wait_for_all: 1, else both halves of a"
+                                    + " cluster that starts split could be quorate")
+                    .withPrefix("quorum.")
+                    .withSuffix(
+                            ". Set wait_for_all, or set quorum.allow_unsafe_auto_tie_breaker: yes to run like corosync.");
         }
         return null;
     }

@@ -1,14 +1,28 @@
 package org.quorate.config.reading;
 
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
+
 /** First reason not to use a configuration; never leaves this package. */
 final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    RefusedException(String text) {
-        super(text, null, false, false);
+    private final ConfigurationError error;
+
+    RefusedException(ConfigurationError error) {
+        super(error.text(), null, false, false);
+        this.error = error;
     }
 
-    String text() {
-        return String.valueOf(getMessage());
+    RefusedException(ErrorCode code, String summary) {
+        this(ConfigurationError.of(code, summary));
+    }
+
+    RefusedException(ErrorCode code, String subject, String summary) {
+        this(ConfigurationError.of(code, subject, summary));
+    }
+
+    ConfigurationError error() {
+        return error;
     }
 }

@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
 
 /** Outcome of preparing a reload; nothing has changed yet. */
 public sealed interface ReloadResult {
@@ -50,11 +51,16 @@ public sealed interface ReloadResult {
     /**
      * The running configuration stays as it is.
      *
-     * @param text the reason, for the node that asked
+     * @param error the reason, for the node that asked
      */
-    record Refused(String text, List<ConfigurationNotice> notices) implements ReloadResult {
+    record Refused(ConfigurationError error, List<ConfigurationNotice> notices) implements ReloadResult {
         public Refused {
             notices = List.copyOf(notices);
+        }
+
+        /** The complete error line. */
+        public String text() {
+            return error.text();
         }
 
         @Override

@@ -29,6 +29,7 @@ final class Resolution {
     Optional<IpAddress> resolve(String text) {
         Optional<IpAddress> address = preference.choose(all(host, text));
         address.ifPresent(found -> notices.add(new ConfigurationNotice(
+                NoticeCode.DEBUG,
                 Subsystem.TOTEM,
                 Level.DEBUG,
                 "totemip_parse: IPv" + (found.isV6() ? 6 : 4) + " address of " + text + " resolved as " + found)));

@@ -3,8 +3,10 @@ package org.quorate.config.reading;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.base.IpAddress;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
@@ -14,6 +16,8 @@ import org.quorate.config.MulticastParameters;
 import org.quorate.config.Transport;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.LinkKeys;
@@ -32,7 +36,7 @@ final class TotemReader {
     private final AddressPreference preference;
     private final Resolution resolution;
     private final List<LinkReading> links = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final Set<NoticeCode> deprecations = EnumSet.noneOf(NoticeCode.class);
 
     private TotemReader(
             Cmap map,
@@ -62,7 +66,7 @@ final class TotemReader {
         CryptoParameters crypto = CryptoReader.read(map, host);
         String mode = map.getString("totem.link_mode");
         if (mode != null && mode.getBytes(StandardCharsets.UTF_8).length >= LINK_MODE_BYTES) {
-            throw new RefusedException("totem.link_mode is too long");
+            throw new RefusedException(ErrorCode.INVALID_LINK_MODE, "totem.link_mode is too long");
         }
         AddressPreference preference = AddressPreference.of(KeyValues.of(map).text(TotemKeys.IP_VERSION));
         TotemReader reader = new TotemReader(map, host, transport, preference, notices);
@@ -91,7 +95,8 @@ final class TotemReader {
                 return transport;
             }
         }
-        throw new RefusedException("Invalid transport type. Should be udpu, udp or knet");
+        throw new RefusedException(ConfigurationError.of(ErrorCode.INVALID_TRANSPORT, "Invalid transport type")
+                .withSuffix(". Should be udpu, udp or knet"));
     }
 
     private TotemReading readTopology(boolean starting) throws RefusedException {
@@ -137,8 +142,7 @@ final class TotemReader {
             link.bindAddress = bindAddress(address.getValue());
             String key = INTERFACE + address.getKey() + ".bindnetaddr";
             if (map.get(key) != null) {
-                warnings.add("interface section bindnetaddr is used together with nodelist. "
-                        + "Nodelist one is going to be used.");
+                deprecations.add(NoticeCode.BIND_ADDRESS_IGNORED);
             }
             if (starting) {
                 map.set(key, CmapValue.string(address.getValue()));
@@ -149,13 +153,16 @@ final class TotemReader {
     private IpAddress bindAddress(String text) throws RefusedException {
         return resolution
                 .resolve(text)
-                .orElseThrow(() -> new RefusedException("failed to parse bindnet address '" + text + "'"));
+                .orElseThrow(() -> new RefusedException(
+                        ErrorCode.UNRESOLVED_ADDRESS, text, "failed to parse bindnet address '" + text + "'"));
     }
 
     private static void checkLink(int link) throws RefusedException {
         int max = LinkParameters.MAX_LINKS - 1;
         if (link > max) {
             throw new RefusedException(
+                    ErrorCode.LINK_NUMBER_TOO_HIGH,
+                    Integer.toString(link),
                     "parse error in config: interface ring number " + link + " is bigger than allowed maximum " + max);
         }
     }
@@ -171,10 +178,7 @@ final class TotemReader {
                 last = number;
             }
             if (number >= 0 && key.startsWith("member.", dot + 1)) {
-                warnings.addFirst(
-                        nodelist
-                                ? "member section is used together with nodelist. Members ignored."
-                                : "member section is deprecated.");
+                deprecations.add(nodelist ? NoticeCode.MEMBERS_IGNORED : NoticeCode.MEMBERS_DEPRECATED);
             }
         }
         for (LinkReading link : links) {
@@ -196,7 +200,10 @@ final class TotemReader {
         if (multicast != null) {
             link.multicastAddress = resolution
                     .resolve(multicast)
-                    .orElseThrow(() -> new RefusedException("failed to parse mcast address '" + multicast + "'"));
+                    .orElseThrow(() -> new RefusedException(
+                            ErrorCode.UNRESOLVED_MULTICAST_ADDRESS,
+                            multicast,
+                            "failed to parse mcast address '" + multicast + "'"));
         }
         KeyValues values = KeyValues.of(map).at(link.link);
         link.broadcast = values.isOn(LinkKeys.BROADCAST);
@@ -207,7 +214,10 @@ final class TotemReader {
             link.sctp = switch (knetTransport) {
                 case "udp" -> false;
                 case "sctp" -> true;
-                default -> throw new RefusedException("Unrecognised knet_transport. expected 'udp' or 'sctp'");
+                default ->
+                    throw new RefusedException(
+                            ErrorCode.UNSUPPORTED_KNET_TRANSPORT,
+                            "Unrecognised knet_transport. expected 'udp' or 'sctp'");
             };
         }
     }
@@ -216,7 +226,8 @@ final class TotemReader {
     private void complete(LinkReading link) {
         String prefix = INTERFACE + link.link + '.';
         link.port = KeyValues.of(map).at(link.link).integer(LinkKeys.MCASTPORT);
-        notices.add(new ConfigurationNotice(Subsystem.TOTEM, Level.DEBUG, "Configuring link " + link.link + " params"));
+        notices.add(new ConfigurationNotice(
+                NoticeCode.DEBUG, Subsystem.TOTEM, Level.DEBUG, "Configuring link " + link.link + " params"));
         if (transport != Transport.UDP) {
             return;
         }
@@ -247,7 +258,8 @@ final class TotemReader {
             return local.nodeId();
         }
         if (transport == Transport.KNET) {
-            throw new RefusedException("Knet requires an explicit nodeid for the local node");
+            throw new RefusedException(
+                    ErrorCode.NODE_ID_MISSING, "Knet requires an explicit nodeid for the local node");
         }
         IpAddress address = links.stream()
                 .map(link -> link.bindAddress)
@@ -258,7 +270,8 @@ final class TotemReader {
             return 0;
         }
         if (address.isV6()) {
-            throw new RefusedException("An IPV6 network requires that a node ID be specified");
+            throw new RefusedException(
+                    ErrorCode.NODE_ID_MISSING, "An IPV6 network requires that a node ID be specified");
         }
         return generatedNodeId(local, address);
     }
@@ -285,10 +298,12 @@ final class TotemReader {
             }
             IpAddress address = resolution
                     .resolve(text)
-                    .orElseThrow(() -> new RefusedException("failed to parse node address '" + text + "'"));
+                    .orElseThrow(() -> new RefusedException(
+                            ErrorCode.UNRESOLVED_ADDRESS, text, "failed to parse node address '" + text + "'"));
             if (nodeId == 0) {
                 if (address.isV6()) {
                     throw new RefusedException(
+                            ErrorCode.NODE_ID_MISSING,
                             "An IPV6 network requires that a node ID be specified for address '" + text + "'.");
                 }
                 nodeId = generatedNodeId(entry, address);
@@ -306,27 +321,39 @@ final class TotemReader {
     private static void checkKnetNodeId(int nodeId, String address) throws RefusedException {
         if (nodeId == 0) {
             throw new RefusedException(
+                    ErrorCode.NODE_ID_MISSING,
                     "Knet requires an explicit nodeid to be specified for address '" + address + "'.");
         }
         if (Integer.compareUnsigned(nodeId, MAX_KNET_NODE_ID) > 0) {
-            throw new RefusedException("Knet requires nodeid to be less than 65536 for address '" + address + "'.");
+            throw new RefusedException(
+                    ErrorCode.NODE_ID_TOO_HIGH,
+                    "Knet requires nodeid to be less than 65536 for address '" + address + "'.");
         }
     }
 
+    /** Logs the warnings in the order of their codes, which is corosync's order. */
     private void warn() {
-        List<String> texts = new ArrayList<>(warnings.stream().distinct().toList());
         if (map.get("totem.nodeid") != null) {
-            int at = !texts.isEmpty() && texts.getFirst().startsWith("member") ? 1 : 0;
-            texts.add(
-                    at,
-                    "nodeid in totem section is deprecated and ignored. "
-                            + "Nodelist (or autogenerated) nodeid is going to be used.");
+            deprecations.add(NoticeCode.TOTEM_NODE_ID_IGNORED);
         }
-        if (!texts.isEmpty()) {
-            texts.add("Please migrate config file to nodelist.");
+        if (!deprecations.isEmpty()) {
+            deprecations.add(NoticeCode.MIGRATE_TO_NODE_LIST);
         }
-        for (String text : texts) {
-            notices.add(new ConfigurationNotice(Subsystem.MAIN, Level.WARNING, text));
+        for (NoticeCode code : deprecations) {
+            notices.add(new ConfigurationNotice(code, Subsystem.MAIN, Level.WARNING, deprecationText(code)));
         }
+    }
+
+    private static String deprecationText(NoticeCode code) {
+        return switch (code) {
+            case MEMBERS_IGNORED -> "member section is used together with nodelist. Members ignored.";
+            case MEMBERS_DEPRECATED -> "member section is deprecated.";
+            case TOTEM_NODE_ID_IGNORED ->
+                "nodeid in totem section is deprecated and ignored. Nodelist (or autogenerated) nodeid is going to be used.";
+            case BIND_ADDRESS_IGNORED ->
+                "interface section bindnetaddr is used together with nodelist. Nodelist one is going to be used.";
+            case MIGRATE_TO_NODE_LIST -> "Please migrate config file to nodelist.";
+            default -> throw new IllegalArgumentException(code + " is not a deprecation");
+        };
     }
 }

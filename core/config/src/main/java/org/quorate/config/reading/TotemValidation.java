@@ -6,29 +6,37 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.Transport;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.key.KeyValues;
 
-/** The checks of spec 50 §5.5 in their order; each returns the text of the first violation, complete, or {@code null}. */
+/** The checks of spec 50 §5.5 in their order; each returns the first violation, or {@code null}. */
 final class TotemValidation {
-    private static final String PREFIX = "parse error in config: ";
+    static final String PREFIX = "parse error in config: ";
+    static final ConfigurationError CRYPTO_NEEDS_KNET = ConfigurationError.of(
+                    ErrorCode.CRYPTO_NEEDS_KNET, "crypto_cipher & crypto_hash are only valid for the Knet transport")
+            .withSuffix(".");
     private static final int REQUIRED_VERSION = 2;
 
     private TotemValidation() {}
 
     /** All rows, for a start. */
-    static @Nullable String check(TotemReading reading) {
+    static @Nullable ConfigurationError check(TotemReading reading) {
         return first(List.of(
                 () -> interfaces(reading),
                 () -> reading.version() == REQUIRED_VERSION
                         ? null
-                        : PREFIX + "This totem parser can only parse version 2 configurations.",
+                        : error(
+                                ErrorCode.INVALID_VERSION,
+                                "",
+                                "This totem parser can only parse version 2 configurations."),
                 () -> volatileValues(reading),
                 () -> duplicateNodeId(reading),
                 () -> transport(reading)));
     }
 
     /** Rows 13 to 25. */
-    private static @Nullable String volatileValues(TotemReading reading) {
+    private static @Nullable ConfigurationError volatileValues(TotemReading reading) {
         return first(List.of(() -> values(reading.values()), () -> links(reading)));
     }
 
@@ -36,13 +44,13 @@ final class TotemValidation {
      * What a reload must satisfy. The original checks rows 13 to 25 only; a configuration in which this node or its links do not
      * exist, or two nodes share an id, is refused here instead of breaking the running node.
      */
-    static @Nullable String reload(TotemReading reading) {
+    static @Nullable ConfigurationError reload(TotemReading reading) {
         return first(List.of(() -> interfaces(reading), () -> volatileValues(reading), () -> duplicateNodeId(reading)));
     }
 
-    private static @Nullable String first(List<Supplier<@Nullable String>> checks) {
-        for (Supplier<@Nullable String> check : checks) {
-            String violation = check.get();
+    private static @Nullable ConfigurationError first(List<Supplier<@Nullable ConfigurationError>> checks) {
+        for (Supplier<@Nullable ConfigurationError> check : checks) {
+            ConfigurationError violation = check.get();
             if (violation != null) {
                 return violation;
             }
@@ -50,110 +58,132 @@ final class TotemValidation {
         return null;
     }
 
-    private static @Nullable String interfaces(TotemReading reading) {
+    private static @Nullable ConfigurationError interfaces(TotemReading reading) {
         List<LinkReading> links = reading.configuredLinks();
         // For multicast an interface section without an address, from it or from the nodelist, is none.
         boolean udp = reading.transport() == Transport.UDP;
         if (links.stream().allMatch(link -> udp && link.bindAddress == null && link.members.isEmpty())) {
-            return PREFIX + "No interfaces defined";
+            return error(ErrorCode.NO_INTERFACES, "", "No interfaces defined");
         }
         if (!reading.local().found()) {
-            return PREFIX + "No valid name found for local host";
+            return error(ErrorCode.LOCAL_NODE_NOT_LISTED, "", "No valid name found for local host");
         }
         if (reading.localNodeId() == 0) {
             // Possible with udp and udpu, where the id comes from an address; the original goes on without one.
-            return PREFIX + "No address found for local host";
+            return error(ErrorCode.LOCAL_NODE_WITHOUT_ADDRESS, "", "No address found for local host");
         }
         for (LinkReading link : links) {
-            String violation = interfaceViolation(link, reading);
+            ConfigurationError violation = interfaceViolation(link, reading);
             if (violation != null) {
-                return PREFIX + violation + " for interface " + link.link;
+                return violation.withSuffix(" for interface " + link.link);
             }
         }
         return null;
     }
 
-    private static @Nullable String interfaceViolation(LinkReading link, TotemReading reading) {
+    private static @Nullable ConfigurationError interfaceViolation(LinkReading link, TotemReading reading) {
         boolean udp = reading.transport() == Transport.UDP;
+        String number = Integer.toString(link.link);
         if (udp && link.multicastAddress == null) {
-            return "No multicast address specified";
+            return error(ErrorCode.INVALID_MULTICAST_ADDRESS, number, "No multicast address specified");
         }
         if (link.port == 0) {
-            return "No multicast port specified";
+            return error(ErrorCode.LINK_WITHOUT_PORT, number, "No multicast port specified");
         }
         if (link.ttl != 1 && !udp) {
-            return "Can only set ttl on multicast transport types";
+            return error(ErrorCode.TTL_NEEDS_MULTICAST, number, "Can only set ttl on multicast transport types");
         }
         if (link.priority > 1 && reading.transport() != Transport.KNET) {
-            return "Can only set link priority on knet transport type";
+            return error(
+                    ErrorCode.LINK_PRIORITY_NEEDS_KNET, number, "Can only set link priority on knet transport type");
         }
         if (link.bindAddress != null && link.bindAddress.isV6() && reading.localNodeId() == 0) {
-            return "An IPV6 network requires that a node ID be specified";
+            return error(ErrorCode.NODE_ID_MISSING, "", "An IPV6 network requires that a node ID be specified");
         }
         if (udp && !link.broadcast && link.multicastAddress != null) {
             if (link.bindAddress != null && link.bindAddress.isV6() != link.multicastAddress.isV6()) {
-                return "Multicast address family does not match bind address family";
+                return error(
+                        ErrorCode.INVALID_MULTICAST_ADDRESS,
+                        number,
+                        "Multicast address family does not match bind address family");
             }
             int firstByte = link.multicastAddress.toBytes()[0] & 0xFF;
             boolean multicast = link.multicastAddress.isV6() ? firstByte == 0xFF : firstByte >> 4 == 0xE;
             if (!multicast) {
-                return "mcastaddr is not a correct multicast address";
+                return error(
+                        ErrorCode.INVALID_MULTICAST_ADDRESS, number, "mcastaddr is not a correct multicast address");
             }
         }
         return null;
     }
 
     /** Rows 13 to 22. */
-    static @Nullable String values(KeyValues values) {
-        String violation = values.violation();
-        return violation == null ? null : PREFIX + violation;
+    static @Nullable ConfigurationError values(KeyValues values) {
+        ConfigurationError violation = values.violation();
+        return violation == null ? null : violation.withPrefix(PREFIX);
     }
 
-    private static @Nullable String links(TotemReading reading) {
+    private static @Nullable ConfigurationError links(TotemReading reading) {
         List<LinkReading> links = reading.configuredLinks();
         if (links.size() > 1 && !reading.everyNodeNamed()) {
-            return PREFIX + "for a multi-link configuration, all nodes must have a 'name' attribute";
+            return error(
+                    ErrorCode.NODE_NAME_MISSING,
+                    "",
+                    "for a multi-link configuration, all nodes must have a 'name' attribute");
         }
         for (LinkReading link : links) {
             if (link.members.size() != links.getFirst().members.size()) {
-                return PREFIX + "Not all nodes have the same number of links";
+                return error(ErrorCode.UNEQUAL_LINKS, "", "Not all nodes have the same number of links");
             }
         }
         for (LinkReading link : links) {
             for (LinkReading.Address member : link.members) {
                 LinkReading.Address reference = link.members.getFirst();
                 if (member.address().isV6() != reference.address().isV6()) {
-                    return PREFIX + "Nodes for link " + link.link + " have different IP families (compared "
-                            + member.address() + " with " + reference.address() + ')';
+                    return error(
+                            ErrorCode.MIXED_ADDRESS_FAMILIES,
+                            Integer.toString(link.link),
+                            "Nodes for link " + link.link + " have different IP families (compared " + member.address()
+                                    + " with " + reference.address() + ')');
                 }
             }
         }
         return null;
     }
 
-    private static @Nullable String duplicateNodeId(TotemReading reading) {
+    private static @Nullable ConfigurationError duplicateNodeId(TotemReading reading) {
         Set<Integer> seen = new HashSet<>();
         for (TotemReading.Node node : reading.nodes()) {
             if (!seen.add(node.nodeId())) {
-                return "Nodeid " + Integer.toUnsignedString(node.nodeId()) + " appears twice in corosync.conf";
+                String id = Integer.toUnsignedString(node.nodeId());
+                return ConfigurationError.of(
+                        ErrorCode.DUPLICATE_NODE_ID, id, "Nodeid " + id + " appears twice in corosync.conf");
             }
         }
         return null;
     }
 
-    private static @Nullable String transport(TotemReading reading) {
+    private static @Nullable ConfigurationError transport(TotemReading reading) {
         if (reading.transport() == Transport.KNET) {
             return TotemReading.modeOrNull(reading.linkMode()) != null
                     ? null
-                    : PREFIX + "The Knet link mode \"" + reading.linkMode()
-                            + "\" specified is invalid.  It must be active, passive or rr.";
+                    : error(
+                                    ErrorCode.INVALID_LINK_MODE,
+                                    "",
+                                    "The Knet link mode \"" + reading.linkMode() + "\" specified is invalid")
+                            .withSuffix(".  It must be active, passive or rr.");
         }
         int links = reading.configuredLinks().size();
         if (links > 1) {
-            return PREFIX + links + " is too many configured interfaces for non-Knet transport.";
+            return error(
+                    ErrorCode.LINKS_NEED_KNET,
+                    Integer.toString(links),
+                    links + " is too many configured interfaces for non-Knet transport.");
         }
-        return reading.crypto().isEnabled()
-                ? PREFIX + "crypto_cipher & crypto_hash are only valid for the Knet transport."
-                : null;
+        return reading.crypto().isEnabled() ? CRYPTO_NEEDS_KNET.withPrefix(PREFIX) : null;
+    }
+
+    private static ConfigurationError error(ErrorCode code, String subject, String summary) {
+        return ConfigurationError.of(code, subject, summary).withPrefix(PREFIX);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
 import org.quorate.config.replay.RecordedHost;
@@ -39,7 +40,7 @@ class QuorumSafetyTest {
         RecordedHost host = RecordedHost.node1("node1");
         host.addFile("/c/corosync.conf", conf.append("}\n").toString().getBytes(StandardCharsets.UTF_8));
 
-        String violation = QuorumSafety.violation(ConfigurationFiles.load("/c/corosync.conf", host));
+        ConfigurationError violation = QuorumSafety.violation(ConfigurationFiles.load("/c/corosync.conf", host));
 
         assertThat(violation != null).isEqualTo(refused);
     }

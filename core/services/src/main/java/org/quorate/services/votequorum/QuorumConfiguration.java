@@ -9,6 +9,8 @@ import org.quorate.base.log.Subsystem;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.QuorumKeys;
@@ -48,8 +50,13 @@ final class QuorumConfiguration {
      * @param listedVotes the sum of the nodelist's votes; 0 without a nodelist
      */
     record Reading(
-            @Nullable String error, boolean usable, int ownVotes, int expectedVotes, int deviceVotes, int listedVotes) {
-        static Reading failed(String error) {
+            @Nullable ConfigurationError error,
+            boolean usable,
+            int ownVotes,
+            int expectedVotes,
+            int deviceVotes,
+            int listedVotes) {
+        static Reading failed(ConfigurationError error) {
             return new Reading(error, false, 0, UNSET, UNSET, 0);
         }
 
@@ -88,20 +95,25 @@ final class QuorumConfiguration {
         boolean twoNode = isOn(QuorumKeys.TWO_NODE);
         // Step 3
         if (!nodeList.isPresent() && expectedVotes == 0) {
-            String error = ERROR + "nodelist or quorum.expected_votes must be configured!";
+            ConfigurationError error = error(
+                            ErrorCode.NO_EXPECTED_VOTES, "nodelist or quorum.expected_votes must be configured")
+                    .withSuffix("!");
             if (runtime) {
-                crit(error);
+                crit(error.text());
                 crit("will continue with current runtime data");
             }
             return Reading.failed(error);
         }
         // Step 4
         if (twoNode && device.configured) {
-            String error = ERROR + "two_node and quorum device cannot be configured at the same time!";
+            ConfigurationError error = error(
+                            ErrorCode.TWO_NODE_WITH_DEVICE,
+                            "two_node and quorum device cannot be configured at the same time")
+                    .withSuffix("!");
             if (!runtime) {
                 return Reading.failed(error);
             }
-            crit(error);
+            crit(error.text());
             if (situation.deviceRegistered) {
                 crit("quorum device is registered, disabling two_node");
                 twoNode = false;
@@ -123,11 +135,11 @@ final class QuorumConfiguration {
         if (settings.waitForAllFollowsTwoNode) {
             settings.waitForAll = settings.twoNode;
         }
-        String unsafe = refuseUnsafe(settings, nodeList, expectedVotes, runtime);
+        ConfigurationError unsafe = refuseUnsafe(settings, nodeList, expectedVotes, runtime);
         if (unsafe != null) {
             return Reading.failed(unsafe);
         }
-        String error = reconcileTieBreaker(settings, nodeList);
+        ConfigurationError error = reconcileTieBreaker(settings, nodeList);
         if (error == null) {
             error = reconcileDevice(settings, device, nodeList, expectedVotes, runtime);
         }
@@ -260,17 +272,19 @@ final class QuorumConfiguration {
      *
      * @return why the service must not start, or {@code null}
      */
-    private @Nullable String refuseUnsafe(
+    private @Nullable ConfigurationError refuseUnsafe(
             QuorumSettings settings, NodeList nodeList, int expectedVotes, boolean runtime) {
         int nodes = nodeList.isPresent() ? nodeList.count : expectedVotes;
         if (settings.twoNode && nodes > 2 && !isAllowed(QuorumKeys.ALLOW_UNSAFE_TWO_NODE)) {
-            String error = ERROR + "two_node is set, but the cluster has " + nodes
-                    + " nodes: after a split both parts could be quorate. Remove two_node,"
-                    + " or set quorum.allow_unsafe_two_node: yes to accept the risk";
+            ConfigurationError error = error(
+                            ErrorCode.UNSAFE_TWO_NODE,
+                            "two_node is set, but the cluster has " + nodes
+                                    + " nodes: after a split both parts could be quorate")
+                    .withSuffix(". Remove two_node, or set quorum.allow_unsafe_two_node: yes to accept the risk");
             if (!runtime) {
                 return error;
             }
-            crit(error);
+            crit(error.text());
             crit("two_node has been disabled, please fix your corosync.conf");
             settings.twoNode = false;
             if (settings.waitForAllFollowsTwoNode) {
@@ -281,9 +295,12 @@ final class QuorumConfiguration {
                 && settings.tieBreaker.kind() == TieBreaker.Kind.LIST
                 && !settings.waitForAll
                 && !isAllowed(QuorumKeys.ALLOW_UNSAFE_AUTO_TIE_BREAKER)) {
-            return ERROR
-                    + "auto_tie_breaker_node is a list and wait_for_all is not set: parts of the cluster that start"
-                    + " apart could both be quorate. Set wait_for_all, or set quorum.allow_unsafe_auto_tie_breaker: yes to accept the risk";
+            return error(
+                            ErrorCode.UNSAFE_TIE_BREAKER_LIST,
+                            "auto_tie_breaker_node is a list and wait_for_all is not set: parts of the cluster that start"
+                                    + " apart could both be quorate")
+                    .withSuffix(
+                            ". Set wait_for_all, or set quorum.allow_unsafe_auto_tie_breaker: yes to accept the risk");
         }
         return null;
     }
@@ -294,7 +311,7 @@ final class QuorumConfiguration {
     }
 
     /** Steps 7 and 8. */
-    private @Nullable String reconcileTieBreaker(QuorumSettings settings, NodeList nodeList) {
+    private @Nullable ConfigurationError reconcileTieBreaker(QuorumSettings settings, NodeList nodeList) {
         if (settings.twoNode && settings.tieBreaker.isOn()) {
             crit("two_node and auto_tie_breaker are both specified but are not compatible.");
             crit("two_node has been disabled, please fix your corosync.conf");
@@ -310,7 +327,9 @@ final class QuorumConfiguration {
             crit("solution would be to disable LMS, leave ATB enabled, and also");
             crit("enable wait_for_all (mandatory for ATB in odd-numbered clusters).");
             crit("Due to this ambiguity, corosync will fail to start. Please fix your corosync.conf");
-            return ERROR + "auto_tie_breaker & last_man_standing not available in odd sized cluster";
+            return error(
+                    ErrorCode.TIE_BREAKER_WITH_LAST_MAN_STANDING,
+                    "auto_tie_breaker & last_man_standing not available in odd sized cluster");
         }
         crit("auto_tie_breaker is set and the cluster has an odd number of nodes.");
         crit("wait_for_all needs to be set for this configuration but it is missing");
@@ -320,44 +339,62 @@ final class QuorumConfiguration {
     }
 
     /** Steps 9 to 12. */
-    private @Nullable String reconcileDevice(
+    private @Nullable ConfigurationError reconcileDevice(
             QuorumSettings settings, Device device, NodeList nodeList, int expectedVotes, boolean runtime) {
-        String conflict = device.configured ? deviceConflict(settings, device, nodeList, expectedVotes) : null;
+        ConfigurationError conflict =
+                device.configured ? deviceConflict(settings, device, nodeList, expectedVotes) : null;
         if (conflict == null) {
             return null;
         }
         if (!runtime) {
-            return ERROR + conflict;
+            return conflict;
         }
-        crit(ERROR + conflict);
+        crit(conflict.text());
         crit("disabling quorum device operations");
         settings.deviceAllowed = false;
         cmap.set("runtime.votequorum.qdevice_can_operate", CmapValue.u8(0));
         return null;
     }
 
-    private static @Nullable String deviceConflict(
+    private static @Nullable ConfigurationError deviceConflict(
             QuorumSettings settings, Device device, NodeList nodeList, int expectedVotes) {
         boolean votesGiven = device.votes != UNSET;
         if (settings.lastManStanding) {
-            return "quorum.device is not compatible with last_man_standing";
+            return incompatibleWithDevice(QuorumKeys.LAST_MAN_STANDING);
         }
         if (settings.tieBreaker.isOn()) {
-            return "quorum.device is not compatible with auto_tie_breaker";
+            return incompatibleWithDevice(QuorumKeys.AUTO_TIE_BREAKER);
         }
         if (settings.allowDownscale) {
-            return "quorum.device is not compatible with allow_downscale";
+            return incompatibleWithDevice(QuorumKeys.ALLOW_DOWNSCALE);
         }
         if (expectedVotes != 0 && !votesGiven) {
-            return "quorum.device.votes must be specified when quorum.expected_votes is set";
+            return error(
+                    ErrorCode.EXPECTED_VOTES_WITH_DEVICE,
+                    "quorum.device.votes must be specified when quorum.expected_votes is set");
         }
         if (!votesGiven && nodeList.isPresent() && nodeList.count != nodeList.expectedVotes) {
-            return "quorum.device.votes must be specified when not all nodes votes 1";
+            return error(
+                    ErrorCode.DEVICE_VOTES_MISSING, "quorum.device.votes must be specified when not all nodes votes 1");
         }
         if (votesGiven && device.votes > 0 && expectedVotes != 0 && expectedVotes - device.votes < 2) {
-            return "quorum.device.votes is too high or expected_votes is too low";
+            return error(
+                    ErrorCode.EXPECTED_VOTES_WITH_DEVICE,
+                    "quorum.device.votes is too high or expected_votes is too low");
         }
         return null;
+    }
+
+    private static ConfigurationError incompatibleWithDevice(Key option) {
+        return ConfigurationError.of(
+                        ErrorCode.OPTION_WITH_DEVICE,
+                        option.path(),
+                        "quorum.device is not compatible with " + option.name())
+                .withPrefix(ERROR);
+    }
+
+    private static ConfigurationError error(ErrorCode code, String summary) {
+        return ConfigurationError.of(code, summary).withPrefix(ERROR);
     }
 
     private boolean isOn(Key key) {

@@ -13,6 +13,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.error.ConfigurationError;
 import org.quorate.services.framework.NodeLists;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceEngine;
@@ -123,7 +124,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
      *
      * @return why the service cannot start, or {@code null}
      */
-    public @Nullable String start() {
+    public @Nullable ConfigurationError start() {
         QuorumConfiguration.Reading reading =
                 configuration.read(settings, new QuorumConfiguration.Situation(false, false, 0), barriers::loadTracked);
         if (reading.error() != null) {

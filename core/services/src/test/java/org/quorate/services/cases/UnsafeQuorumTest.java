@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.error.ErrorCode;
 import org.quorate.services.StartResult;
 import org.quorate.services.virtual.ConfigurationLines;
 import org.quorate.services.virtual.VirtualCluster;
@@ -25,7 +26,8 @@ class UnsafeQuorumTest {
         assertThat(start(false, List.of(1, 2, 3), List.of("two_node: 1")))
                 .isInstanceOfSatisfying(StartResult.Failed.class, failed -> {
                     assertThat(failed.exitStatus()).isEqualTo(20);
-                    assertThat(failed.reason()).contains("two_node").contains("3 nodes");
+                    assertThat(failed.error().code()).isEqualTo(ErrorCode.UNSAFE_TWO_NODE);
+                    assertThat(failed.error().text()).contains("two_node").contains("3 nodes");
                 });
         assertThat(start(true, List.of(1, 2, 3), List.of("two_node: 1"))).isInstanceOf(StartResult.Started.class);
         assertThat(start(false, List.of(1, 2), List.of("two_node: 1"))).isInstanceOf(StartResult.Started.class);
