@@ -69,6 +69,7 @@
     <xz.version>1.12</xz.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.0</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
@@ -116,6 +117,7 @@
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite-jdbc.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
 

@@ -10,6 +10,9 @@ module org.quorate.management {
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
+    // Only the processes that issue certificates have these modules; the launcher adds them.
+    requires static org.bouncycastle.pkix;
+    requires static org.bouncycastle.provider;
 
     exports org.quorate.management;
     exports org.quorate.management.api;
@@ -20,4 +23,5 @@ module org.quorate.management {
     exports org.quorate.management.join;
     exports org.quorate.management.keys;
     exports org.quorate.management.peer;
+    exports org.quorate.management.x509;
 }

@@ -16,8 +16,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.host.FileTrees;
 import org.quorate.management.keys.Certificates;
-import org.quorate.management.keys.Openssl;
+import org.quorate.management.x509.Pem;
+import org.quorate.management.x509.PrivateKeys;
 
 /**
  * The certificate that this node shows. It is looked up for each connection, as a join or {@code updatecerts} replaces it and others then expect the
@@ -72,19 +75,13 @@ final class NodeIdentity extends X509ExtendedKeyManager {
     private void load() {
         try {
             Path file = served.file();
-            List<X509Certificate> chain = Openssl.chain(file);
+            List<X509Certificate> chain = Pem.certificates(FileTrees.bytes(file));
             Identity former = shown;
             if (!chain.isEmpty() && (former == null || !former.chain().equals(chain))) {
                 isLoading = true;
-                show(
-                        new Identity(
-                                chain,
-                                Openssl.privateKey(
-                                        Certificates.keyOf(file),
-                                        chain.getFirst().getPublicKey().getAlgorithm())),
-                        file);
+                show(new Identity(chain, keyOf(file, chain.getFirst())), file);
             }
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (IOException e) {
             String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             if (!text.equals(complaint)) {
                 log.warn("cannot use this node's certificate; try 'pvecm updatecerts': " + text);
@@ -93,6 +90,14 @@ final class NodeIdentity extends X509ExtendedKeyManager {
         } finally {
             isLoading = false;
         }
+    }
+
+    private static PrivateKey keyOf(Path certificateFile, X509Certificate certificate) throws IOException {
+        Path file = Certificates.keyOf(certificateFile);
+        String algorithm = certificate.getPublicKey().getAlgorithm();
+        return PrivateKeys.read(FileTrees.bytes(file))
+                .filter(key -> key.getAlgorithm().equals(algorithm))
+                .orElseThrow(() -> new Refusal(file + " is missing or holds no unencrypted " + algorithm + " key"));
     }
 
     private synchronized void show(Identity next, Path file) {

@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,11 @@ import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.MachineLock;
 import org.quorate.management.host.ThisMachine;
 import org.quorate.management.host.TreeLock;
+import org.quorate.management.x509.CertificateIssuer;
+import org.quorate.management.x509.KeySource;
+import org.quorate.management.x509.Pem;
+import org.quorate.management.x509.PrivateKeys;
+import org.quorate.management.x509.SerialFile;
 
 /** The cluster's authority, the certificates of its nodes and the keys of its logins (spec 70 §1.9). For who has the {@link MachineLock}. */
 public final class Certificates {
@@ -37,13 +46,12 @@ public final class Certificates {
     public static final List<Path> OF_THE_CLUSTER =
             List.of(TICKET_KEY, TICKET_PUBLIC_KEY, WWW_KEY, CA_KEY, CA, SERIAL, DAMAGED);
 
-    private static final int KEY_BITS = 2048;
-    private static final int CA_KEY_BITS = 4096;
-    private static final int CA_DAYS = 3650;
     private static final int NODE_DAYS = 730;
     private static final int LEAST_DAYS_LEFT = 14;
 
     private final Operator operator;
+    private final SecureRandom random = new SecureRandom();
+    private final KeySource keys = KeySource.of(random);
 
     public Certificates(Operator operator) {
         this.operator = operator;
@@ -60,7 +68,7 @@ public final class Certificates {
     }
 
     public static String fingerprint(String node) throws IOException {
-        List<X509Certificate> chain = Openssl.chain(served(node));
+        List<X509Certificate> chain = Pem.certificates(FileTrees.bytes(served(node)));
         if (chain.isEmpty()) {
             throw new Refusal(served(node) + " is missing or damaged; run 'pvecm updatecerts' on " + node);
         }
@@ -88,57 +96,61 @@ public final class Certificates {
         EtcPve.makeNodeDirectories(node);
         try (TreeLock _ = TreeLock.take("authkey", operator)) {
             ensureTicketKeys();
-            ensureKey(WWW_KEY, KEY_BITS);
-            X509Certificate authority = ensureAuthority();
+            ensureKey(WWW_KEY, KeySource.Type.RSA_2048);
+            KeyPair caKey = ensureKey(CA_KEY, KeySource.Type.RSA_4096);
+            X509Certificate authority = ensureAuthority(caKey);
             Path file = EtcPve.NODES.resolve(node).resolve("pve-ssl.pem");
-            ensureKey(keyOf(file), KEY_BITS);
-            X509Certificate present = fitting(file, keyOf(file));
+            KeyPair key = ensureKey(keyOf(file), KeySource.Type.RSA_2048);
+            X509Certificate present = fitting(file, key);
             if (force || present == null || isStale(present, authority)) {
-                issue(node, file, authority);
+                EtcPve.write(file, Pem.of(issue(node, key, authority, caKey)));
             }
+        } catch (GeneralSecurityException e) {
+            throw new Refusal("cannot sign a certificate with " + CA_KEY + ": " + e.getMessage());
         }
     }
 
     /** Ends all logins, and the power of a removed node to make some. */
     public void replaceTicketKey() throws IOException {
         try (TreeLock _ = TreeLock.take("authkey", operator)) {
-            EtcPve.write(TICKET_KEY, Openssl.newKey(KEY_BITS));
+            EtcPve.write(
+                    TICKET_KEY, Pem.of(keys.generate(KeySource.Type.RSA_2048).getPrivate()));
             ensureTicketKeys();
         }
     }
 
     private void ensureTicketKeys() throws IOException {
-        ensureKey(TICKET_KEY, KEY_BITS);
-        byte[] half = Openssl.publicKey(Files.readAllBytes(TICKET_KEY), "PEM");
+        byte[] half = Pem.of(ensureKey(TICKET_KEY, KeySource.Type.RSA_2048).getPublic());
         if (!Arrays.equals(half, FileTrees.bytes(TICKET_PUBLIC_KEY))) {
             EtcPve.write(TICKET_PUBLIC_KEY, half);
         }
     }
 
-    private void ensureKey(Path file, int bits) throws IOException {
-        if (!Files.exists(file) || Openssl.publicKey(Files.readAllBytes(file), "DER").length == 0) {
-            byte[] key = Openssl.newKey(bits);
-            keepAside(file, "is empty or damaged");
-            EtcPve.write(file, key);
+    private KeyPair ensureKey(Path file, KeySource.Type type) throws IOException {
+        Optional<KeyPair> present = PrivateKeys.readPair(FileTrees.bytes(file));
+        if (present.isPresent()) {
+            return present.get();
         }
+        KeyPair key = keys.generate(type);
+        keepAside(file, "is empty or damaged");
+        EtcPve.write(file, Pem.of(key.getPrivate()));
+        return key;
     }
 
-    private X509Certificate ensureAuthority() throws IOException {
-        ensureKey(CA_KEY, CA_KEY_BITS);
-        if (fitting(CA, CA_KEY) == null) {
-            byte[] made = Openssl.sign(
-                    new Openssl.Order(
-                            CA_KEY,
-                            "/CN=Proxmox Virtual Environment/OU=" + UUID.randomUUID() + "/O=PVE Cluster Manager CA",
-                            new BigInteger(1, Secrets.random(20)).shiftRight(1),
-                            CA_DAYS,
-                            "basicConstraints = critical,CA:TRUE\nkeyUsage = critical,keyCertSign,cRLSign"),
-                    CA_KEY,
-                    null);
-            keepAside(CA, "does not fit its key, so the other nodes need 'pvecm updatecerts', too");
-            EtcPve.write(CA, made);
+    private X509Certificate ensureAuthority(KeyPair key) throws IOException, GeneralSecurityException {
+        X509Certificate present = fitting(CA, key);
+        if (present != null) {
+            return present;
         }
-        return Openssl.chain(CA).getFirst();
+        X509Certificate made = issuer().ca(key);
+        keepAside(CA, "does not fit its key, so the other nodes need 'pvecm updatecerts', too");
+        EtcPve.write(CA, Pem.of(made));
+        return made;
+    }
+
+    /** The issuer is created on demand, because that loads Bouncy Castle. */
+    private CertificateIssuer issuer() {
+        return new CertificateIssuer(InstantSource.system(), random);
     }
 
     private void keepAside(Path file, String fault) throws IOException {
@@ -149,19 +161,19 @@ public final class Certificates {
         }
     }
 
-    private static @Nullable X509Certificate fitting(Path certificate, Path key) throws IOException {
-        List<X509Certificate> chain = Openssl.chain(certificate);
+    private static @Nullable X509Certificate fitting(Path certificate, KeyPair key) throws IOException {
+        List<X509Certificate> chain = Pem.certificates(FileTrees.bytes(certificate));
         return !chain.isEmpty()
                         && Arrays.equals(
                                 chain.getFirst().getPublicKey().getEncoded(),
-                                Openssl.publicKey(Files.readAllBytes(key), "DER"))
+                                key.getPublic().getEncoded())
                 ? chain.getFirst()
                 : null;
     }
 
     /** Never one that the operator got from another authority. */
     private static boolean isStale(X509Certificate present, X509Certificate authority) {
-        return present.getIssuerX500Principal().getName().contains("O=PVE Cluster Manager CA")
+        return present.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION)
                 && (!present.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
                         || daysLeft(present) < LEAST_DAYS_LEFT);
     }
@@ -171,30 +183,22 @@ public final class Certificates {
                 .toDays();
     }
 
-    private static void issue(String node, Path file, X509Certificate authority) throws IOException {
+    private X509Certificate issue(String node, KeyPair key, X509Certificate authority, KeyPair caKey)
+            throws IOException, GeneralSecurityException {
         if (daysLeft(authority) < LEAST_DAYS_LEFT) {
             throw new Refusal("CA expires in less than 2 weeks, unable to generate certificate.");
         }
         Matcher search = Pattern.compile("(?m)^(?:search|domain)[ \t]+([a-zA-Z0-9][a-zA-Z0-9.-]*[a-zA-Z0-9])")
                 .matcher(FileTrees.text(Path.of("/etc/resolv.conf")));
         String full = search.find() ? node + '.' + search.group(1) : node;
-        String last = FileTrees.text(SERIAL).strip();
-        BigInteger serial = new BigInteger(last.matches("\\p{XDigit}+") ? last : "0", 16).add(BigInteger.ONE);
-        EtcPve.write(SERIAL, Openssl.serialText(serial));
-        // X.509 has no longer common name
-        String common = full.length() > 64 ? node : full;
-        EtcPve.write(
-                file,
-                Openssl.sign(
-                        new Openssl.Order(
-                                keyOf(file),
-                                "/OU=PVE Cluster Node/O=Proxmox Virtual Environment/CN=" + common,
-                                serial,
-                                Math.min(daysLeft(authority) - 2, NODE_DAYS),
-                                "basicConstraints = CA:FALSE\nextendedKeyUsage = serverAuth\nsubjectAltName = IP:127.0.0.1,IP:::1,DNS:localhost,IP:"
-                                        + ThisMachine.address() + ",DNS:" + node
-                                        + (full.equals(node) ? "" : ",DNS:" + full)),
-                        CA_KEY,
-                        CA));
+        BigInteger serial = SerialFile.next(FileTrees.text(SERIAL));
+        EtcPve.write(SERIAL, SerialFile.text(serial));
+        return issuer().node(
+                        new CertificateIssuer.NodeNames(node, full, ThisMachine.address()),
+                        key.getPublic(),
+                        serial,
+                        Duration.ofDays(Math.min(daysLeft(authority) - 2, NODE_DAYS)),
+                        authority,
+                        caKey.getPrivate());
     }
 }
