@@ -12,7 +12,7 @@ import javax.management.ObjectName;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps HotSpot's optimizing compiler from the node's own classes, as {@code bin/compiler.json} does for the daemon. After each change of
+ * Keeps HotSpot's optimizing compiler from the node's own classes, as {@code packaging/jvm/compiler.json} does for the daemon. After each change of
  * load it would take a processor for minutes, for which the token then waits (docs/operating/speed.md). The application's classes are left alone.
  */
 final class CompilerDirective {

@@ -30,8 +30,9 @@ final class DaemonProcess implements AutoCloseable {
         Files.createDirectories(directory.resolve("state"));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "@../../packaging/jvm/common.args",
+                "@../../packaging/jvm/daemon.args",
                 "-Xmx" + mebibytes + "m",
-                "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",

@@ -1,5 +1,6 @@
 package org.quorate.pmxcfs;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.util.EnumSet;
 import java.util.List;
@@ -10,13 +11,14 @@ import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.Poll;
 import org.quorate.posix.event.ProcessSignal;
 import org.quorate.posix.event.Signals;
+import org.quorate.posix.process.BackgroundStart;
 import org.quorate.posix.process.Session;
 
 /**
  * The cluster file system's daemon: from the command line to its exit status (spec 60 §1).
  *
- * <p>A virtual machine cannot fork. To go to the background, the launcher starts this process there with {@code --detached} and waits
- * for its standard output to close: it then holds {@link #READY}, or the exit status of a process that ended before.
+ * <p>A JVM cannot fork. To go into the background, this process starts itself again with {@code --detached} and waits for that process's
+ * standard output to close. It then holds {@link #READY}, or the exit status of a start that has failed.
  */
 public final class Pmxcfs {
     /** What {@code --help} prints: the original's text, which {@code -h} prints alone, and the options that it has not. */
@@ -82,12 +84,34 @@ public final class Pmxcfs {
             out.print(arguments.contains("--help") ? HELP : PmxcfsOptions.HELP);
             return NORMAL;
         }
+        if (!options.foreground() && !options.detached()) {
+            return startInBackground(errors);
+        }
         Pmxcfs process = new Pmxcfs(options, new LogOutput(options.debug(), errors));
         int status = process.runHere(out);
         if (options.detached() && !process.ready) {
             out.print(status);
         }
         return status;
+    }
+
+    /** Returns when the file system is mounted, or with the exit status of the process that could not mount it. */
+    private static int startInBackground(PrintStream errors) {
+        try {
+            String report = BackgroundStart.run(List.of(), List.of(PmxcfsOptions.DETACHED));
+            // JVM options of the operator, such as -Xlog:gc, may print in front of the report.
+            String last = report.substring(report.lastIndexOf('\n') + 1);
+            if (last.equals(READY)) {
+                return NORMAL;
+            }
+            if (last.matches("[0-9]{1,3}")) {
+                return Integer.parseInt(last);
+            }
+            errors.println("quorate: pmxcfs ended before it was ready");
+        } catch (IOException e) {
+            errors.println("quorate: cannot start pmxcfs in the background: " + e.getMessage());
+        }
+        return FAILED;
     }
 
     private int runHere(PrintStream out) {

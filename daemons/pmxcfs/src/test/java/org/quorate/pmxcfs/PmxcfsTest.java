@@ -65,8 +65,8 @@ class PmxcfsTest {
     private List<String> command(String... more) {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
+                "@../../packaging/jvm/common.args",
+                "@../../packaging/jvm/pmxcfs.args",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -66,8 +66,9 @@ final class RecordedDaemon implements AutoCloseable {
                 """.formatted(recording, address));
         Process process = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "@../../packaging/jvm/common.args",
+                        "@../../packaging/jvm/daemon.args",
                         "-Xmx48m",
-                        "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
                         "--enable-native-access=ALL-UNNAMED",
                         "-cp",

@@ -3,16 +3,25 @@ package org.quorate.system;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The command that runs a Java program with the classes of this build. */
+/**
+ * The commands that run Java programs with the classes of this build. The product's programs get the launcher's argument files, so that
+ * tests run with the JVM options of an installation.
+ */
 final class JavaCommand {
+    /** Tests run in their module's directory. The benchmark does not, and names the source tree. */
+    private static final Path ARGUMENT_FILES = Path.of(System.getProperty("interop.sources", "../.."), "packaging/jvm")
+            .toAbsolutePath()
+            .normalize();
+
     private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
     private JavaCommand() {}
 
     /**
-     * For a program that runs for seconds.
+     * Runs a test's own program, which lives for seconds.
      *
      * @param program a class, or a source file by its path
      */
@@ -20,17 +29,58 @@ final class JavaCommand {
         return of(List.of(QUICK_START), program, arguments);
     }
 
-    /** @param options of the virtual machine, beside those that all have */
+    /** Runs a test's own program with these JVM options. */
     static List<String> of(List<String> options, String program, String... arguments) {
-        String path =
-                System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
+        String path = Stream.of("java.class.path", "jdk.module.path")
+                .flatMap(name -> Stream.of(System.getProperty(name, "").split(File.pathSeparator)))
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
         return Stream.of(
-                        Stream.of(Path.of(System.getProperty("java.home"), "bin", "java")
-                                .toString()),
+                        Stream.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                argumentFile("common")),
                         options.stream(),
-                        Stream.of("-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "-cp", path, program),
+                        Stream.of("--enable-native-access=ALL-UNNAMED", "-cp", path, program),
                         Stream.of(arguments))
                 .flatMap(words -> words)
                 .toList();
+    }
+
+    /** Runs {@code quorate} with any command but {@code daemon}, {@code pmxcfs}, {@code pvecm} and {@code api}. */
+    static List<String> quorate(String... arguments) {
+        String command = arguments.length == 0 ? "" : arguments[0];
+        List<String> options = switch (command) {
+            case "qdevice", "qnetd" -> List.of(argumentFile(command));
+            // This is the lowest heap limit that the launcher sets.
+            case "fs" -> List.of(argumentFile("cli"), "-Xmx512m");
+            default -> List.of(argumentFile("cli"));
+        };
+        return of(options, "org.quorate.cli.Main", arguments);
+    }
+
+    static List<String> pmxcfs(String... arguments) {
+        return of(List.of(argumentFile("pmxcfs")), "org.quorate.pmxcfs.Pmxcfs", arguments);
+    }
+
+    /**
+     * Runs the daemon. The caller appends its arguments.
+     *
+     * @param withFiles whether these include {@code --clusterfs}
+     * @param options of the JVM, which override those of the argument files
+     */
+    static List<String> daemon(boolean withFiles, List<String> options) {
+        List<String> launchers = List.of(
+                argumentFile("daemon"), "-XX:CompilerDirectivesFile=" + ARGUMENT_FILES.resolve("compiler.json"));
+        // This is the lowest heap limit that the launcher sets.
+        List<String> heap = withFiles ? List.of("-Xmx768m") : List.of();
+        return of(
+                Stream.of(launchers, heap, options).flatMap(List::stream).toList(),
+                withFiles ? "org.quorate.cli.NodeWithFiles" : "org.quorate.daemon.Daemon");
+    }
+
+    private static String argumentFile(String process) {
+        return "@" + ARGUMENT_FILES.resolve(process + ".args");
     }
 }

@@ -124,8 +124,7 @@ public final class PmxcfsNode implements AutoCloseable {
         }
         String launcher = System.getProperty("interop.quorate");
         return launcher == null
-                ? JavaCommand.of(
-                        "org.quorate.pmxcfs.Pmxcfs",
+                ? JavaCommand.pmxcfs(
                         Stream.concat(Stream.of("-f"), Stream.of(options())).toArray(String[]::new))
                 : Stream.concat(Stream.of(launcher, "pmxcfs", "-f"), Stream.of(options()))
                         .toList();

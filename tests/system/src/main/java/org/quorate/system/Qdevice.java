@@ -29,13 +29,7 @@ public final class Qdevice {
 
     /** @param line of one of the device's or the server's programs, without {@code corosync-} */
     static List<String> command(Kind kind, String line) {
-        // compilers as by the launcher
-        return kind == Kind.REAL
-                ? List.of(("corosync-" + line).split(" "))
-                : JavaCommand.of(
-                        List.of("-Xms16m", "-XX:TieredStopAtLevel=" + (line.startsWith("qnetd ") ? 4 : 1)),
-                        "org.quorate.cli.Main",
-                        line.split(" "));
+        return kind == Kind.REAL ? List.of(("corosync-" + line).split(" ")) : JavaCommand.quorate(line.split(" "));
     }
 
     /** With a /run of its own. */

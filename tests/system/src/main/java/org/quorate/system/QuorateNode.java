@@ -1,11 +1,9 @@
 package org.quorate.system;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.CmapValue;
@@ -18,19 +16,6 @@ public final class QuorateNode extends ClusterNode {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
     private static final Duration START_LIMIT = Duration.ofSeconds(20);
     private static final Optional<String> LAUNCHER = Optional.ofNullable(System.getProperty("interop.quorate"));
-    /** As the launcher has them. */
-    private static final List<String> JAVA_OPTIONS = List.of(
-            "-XX:+UseSerialGC",
-            "-Xms16m",
-            "-Xmx256m",
-            "-Xss512k",
-            "-XX:-UsePerfData",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-Xshare:auto",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:CompilerDirectivesFile="
-                    + Path.of("../..", "bin", "compiler.json").toAbsolutePath().normalize(),
-            "--enable-native-access=ALL-UNNAMED");
 
     private final Path controlSocket;
     private int clients;
@@ -71,16 +56,12 @@ public final class QuorateNode extends ClusterNode {
     }
 
     private Stream<String> javaCommand() {
-        Stream<String> java = Stream.of("env", "MALLOC_ARENA_MAX=2", System.getProperty("java.home") + "/bin/java");
-        Stream<String> extra = Stream.of(
+        List<String> extra = Stream.of(
                         System.getProperty("interop.javaOptions", "").split(" "))
-                .filter(option -> !option.isEmpty());
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .collect(Collectors.joining(File.pathSeparator));
-        String program = optionsOfFiles.isEmpty() ? "org.quorate.daemon.Daemon" : "org.quorate.cli.NodeWithFiles";
-        return Stream.of(java, JAVA_OPTIONS.stream(), extra, Stream.of("-cp", classPath, program))
-                .flatMap(words -> words);
+                .filter(option -> !option.isEmpty())
+                .toList();
+        return Stream.concat(
+                Stream.of("env", "MALLOC_ARENA_MAX=2"), JavaCommand.daemon(!optionsOfFiles.isEmpty(), extra).stream());
     }
 
     /** A question to the running daemon. */

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /** A source tree that has been built, as far as scripts look at it: made of the classes of this build, so that none is started. */
 final class BuiltTree {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
+    private static final String LIBRARIES =
+            "(slf4j-api|sqlite-jdbc|picocli|jackson-(core|databind|annotations)|aircompressor|xz|commons-(compress|io|codec|lang3))-[0-9].*";
     private static final ModuleFinder MODULES = modules();
 
     private BuiltTree() {}
@@ -50,7 +52,7 @@ final class BuiltTree {
             copy(classes, root.resolve("dist/lib").resolve(name));
         }
         copy(SOURCES.resolve("docs/java/examples"), root.resolve("docs/java/examples"));
-        copy(SOURCES.resolve("bin"), root.resolve("bin"));
+        copy(SOURCES.resolve("packaging"), root.resolve("packaging"));
     }
 
     /** A file or a directory with all that is in it; links are neither compiled against nor run. */
@@ -64,13 +66,13 @@ final class BuiltTree {
         }
     }
 
-    /** Ours, and the libraries of the client and of the file system. */
+    /** Finds our modules and the libraries that they require. */
     private static ModuleFinder modules() {
         return ModuleFinder.of(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath().normalize())
                 .filter(entry -> entry.startsWith(SOURCES)
                         ? isModule(entry)
-                        : entry.getFileName().toString().matches("(slf4j-api|sqlite-jdbc)-.*"))
+                        : entry.getFileName().toString().matches(LIBRARIES))
                 .toArray(Path[]::new));
     }
 

@@ -189,8 +189,7 @@ class ClusterFileSystemTest extends InteropTest {
     private static String fs(String... words) {
         List<String> arguments = new ArrayList<>(List.of("fs"));
         arguments.addAll(List.of(words));
-        return Command.of(JavaCommand.of("org.quorate.cli.Main", arguments.toArray(String[]::new))
-                        .toArray(String[]::new))
+        return Command.of(JavaCommand.quorate(arguments.toArray(String[]::new)).toArray(String[]::new))
                 .output();
     }
 

@@ -245,6 +245,6 @@ class DivergedTreesTest extends InteropTest {
     }
 
     private static String quorate(String... words) {
-        return new Command(JavaCommand.of("org.quorate.cli.Main", words)).output();
+        return new Command(JavaCommand.quorate(words)).output();
     }
 }

@@ -67,8 +67,8 @@ class FirewallTest extends InteropTest {
     }
 
     private static Command.Outcome firewall(ClusterNode node, String options) {
-        List<String> words = new ArrayList<>(JavaCommand.of(
-                "org.quorate.cli.Main", "firewall", "--config", node.config().toString()));
+        List<String> words = new ArrayList<>(
+                JavaCommand.quorate("firewall", "--config", node.config().toString()));
         words.addAll(List.of(options.split(" ", -1)));
         return new Command(node.beside(words)).run((int) CHANGE.toSeconds());
     }

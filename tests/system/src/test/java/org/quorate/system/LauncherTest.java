@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,12 @@ class LauncherTest extends InteropTest {
         Files.createDirectory(directory.resolve("pve"));
     }
 
+    /** JUnit would warn of each link that leaves its directory. */
+    @AfterEach
+    void removeLinksToJava() {
+        Command.of("rm", "-rf", directory.resolve("tree/dist/run").toString()).output();
+    }
+
     /** Starts a file system of its own in the background, as people do, from a directory that is gone. */
     private Command.Outcome start(String... more) {
         String script = """
@@ -45,7 +52,7 @@ class LauncherTest extends InteropTest {
     @Test
     void theFileSystemGoesByItsNameAndIsMountedWhenTheStartReturns() throws Exception {
         Command.Outcome started = start();
-        assertThat(started.exit()).as(started.stderr()).isZero();
+        assertThat(started.exit()).as(started.stdout() + started.stderr()).isZero();
         ProcessHandle process = ProcessHandle.of(Long.parseLong(
                         Files.readString(directory.resolve("pid")).strip()))
                 .orElseThrow();
@@ -59,6 +66,35 @@ class LauncherTest extends InteropTest {
             process.onExit().get(LIMIT_SECONDS, TimeUnit.SECONDS);
         }
         assertThat(directory.resolve("pve/.version")).doesNotExist();
+    }
+
+    /** The letter f in the value of {@code -soff} is not the option {@code -f}. */
+    @Test
+    void qnetdGoesIntoTheBackgroundUnderItsNameAndReportsAFailedStart() throws Exception {
+        Path link = Files.createSymbolicLink(directory.resolve("corosync-qnetd"), launcher);
+        Path pidFile = directory.resolve("qnetd.pid");
+        Command start = Command.of(
+                "unshare",
+                "--net",
+                link.toString(),
+                "-4soff",
+                "-S",
+                "lock_file=" + pidFile + ",local_socket_file=" + directory.resolve("qnetd.sock"));
+        Command.Outcome started = start.run(LIMIT_SECONDS);
+        assertThat(started.exit()).as(started.stdout() + started.stderr()).isZero();
+        ProcessHandle process = ProcessHandle.of(
+                        Long.parseLong(Files.readString(pidFile).strip()))
+                .orElseThrow();
+        try {
+            assertThat(started.stdout()).isEmpty();
+            assertThat(Path.of("/proc", Long.toString(process.pid()), "comm")).hasContent("corosync-qnetd");
+            Command.Outcome second = start.run(LIMIT_SECONDS);
+            assertThat(second.exit()).isEqualTo(1);
+            assertThat(second.stderr()).contains("Another instance is running");
+        } finally {
+            process.destroy();
+            process.onExit().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     @Test

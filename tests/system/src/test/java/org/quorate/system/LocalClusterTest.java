@@ -46,12 +46,19 @@ abstract class LocalClusterTest extends InteropTest {
         Files.writeString(launcher, """
                 #!/bin/sh
                 case $1 in
-                daemon) main=org.quorate.daemon.Daemon; shift ;;
-                pmxcfs) main=org.quorate.pmxcfs.Pmxcfs; shift ;;
-                *) main=org.quorate.cli.Main ;;
+                daemon) shift; set -- %s "$@" ;;
+                pmxcfs) shift; set -- %s "$@" ;;
+                *) set -- %s "$@" ;;
                 esac
-                exec %s "-Dorg.quorate.launcher=%s" "-Djava.io.tmpdir=%s" $main "$@"
-                """.formatted(withoutProgram(), launcher, work));
+                java=$1
+                shift
+                exec "$java" "-Dorg.quorate.launcher=%s" "-Djava.io.tmpdir=%s" "$@"
+                """.formatted(
+                        quoted(JavaCommand.daemon(false, List.of("-XX:TieredStopAtLevel=1"))),
+                        quoted(JavaCommand.pmxcfs()),
+                        quoted(JavaCommand.quorate()),
+                        launcher,
+                        work));
         Command.of("chmod", "755", work.toString(), launcher.toString()).output();
         Process process = new ProcessBuilder("unshare", "-n", "-m", "sleep", "900").start();
         keeper = Optional.of(process);
@@ -65,13 +72,8 @@ abstract class LocalClusterTest extends InteropTest {
     }
 
     /** Each word by itself, as the shell reads them. */
-    private static String withoutProgram() {
-        List<String> words = JavaCommand.of("PROGRAM");
-        return String.join(
-                " ",
-                words.subList(0, words.size() - 1).stream()
-                        .map(word -> "'" + word + "'")
-                        .toList());
+    private static String quoted(List<String> words) {
+        return String.join(" ", words.stream().map(word -> "'" + word + "'").toList());
     }
 
     /** In the name spaces, as root. */

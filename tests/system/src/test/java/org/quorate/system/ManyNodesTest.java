@@ -74,13 +74,8 @@ class ManyNodesTest extends InteropTest {
     }
 
     private static JsonNode doctor(ClusterNode node) {
-        List<String> words = JavaCommand.of(
-                "org.quorate.cli.Main",
-                "doctor",
-                "--json",
-                "--local",
-                "--config",
-                node.config().toString());
+        List<String> words = JavaCommand.quorate(
+                "doctor", "--json", "--local", "--config", node.config().toString());
         try {
             return new ObjectMapper()
                     .readTree(node.run(words.toArray(String[]::new)).stdout());

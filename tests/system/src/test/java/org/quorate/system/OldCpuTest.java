@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 class OldCpuTest extends InteropTest {
     private static final String JAVA = "/usr/lib/quorate/runtime/bin/java";
-    private static final Pattern MAIN_CLASS = Pattern.compile("(?<=-m )org\\.quorate\\S+");
+    private static final Pattern MAIN_CLASS = Pattern.compile("org\\.quorate[\\w.]+/org\\.quorate[\\w.]+");
     private static final Pattern AOT_CACHE = Pattern.compile("/usr/lib/quorate/\\S+\\.aot");
 
     /** The long token timeout allows for the emulator on a busy machine. */

@@ -55,7 +55,7 @@ class OwnToolsTest extends InteropTest {
     }
 
     private static List<String> ours(String command) {
-        return JavaCommand.of("org.quorate.cli.Main", command.split(" "));
+        return JavaCommand.quorate(command.split(" "));
     }
 
     private static List<String> original(String command) {

@@ -40,7 +40,7 @@ class StatusServiceTest extends InteropTest {
     void start() throws Exception {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         fillTree(Files.createDirectories(directory.resolve("state")).resolve("config.db"));
-        process = new ProcessBuilder(JavaCommand.of("org.quorate.pmxcfs.Pmxcfs", options()))
+        process = new ProcessBuilder(JavaCommand.pmxcfs(options()))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();

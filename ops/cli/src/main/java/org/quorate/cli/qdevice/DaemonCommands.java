@@ -21,7 +21,7 @@ import org.quorate.qdevice.wire.Coded;
 import org.quorate.qdevice.wire.MessageKind;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** The command lines of the two daemons (spec 80 §10.3). The launcher sees to {@code -f}. */
+/** The command lines of the two daemons (spec 80 §10.3). */
 final class DaemonCommands {
     private DaemonCommands() {}
 
@@ -87,14 +87,23 @@ final class DaemonCommands {
 
     private static int live(String program, GetOpt line, AdvancedSettings advanced, DaemonLife.Start start)
             throws UnusableSetting, IOException {
+        boolean runsHere =
+                DaemonLife.IS_DETACHED || QdeviceCommands.lastOfEach(line).containsKey('f');
         int debug = 0;
         for (GetOpt.Option option : line.options()) {
             if (option.letter() == 'S') {
-                advanced.set(option.argument(), warning -> System.err.println(program + ": " + warning));
+                advanced.set(option.argument(), warning -> {
+                    // The process in the background parses the same options and would repeat the warning.
+                    if (!DaemonLife.IS_DETACHED) {
+                        System.err.println(program + ": " + warning);
+                    }
+                });
             } else if (option.letter() == 'd') {
                 debug++;
             }
         }
-        return DaemonLife.run(advanced, new DaemonLog(program, debug), start);
+        return runsHere
+                ? DaemonLife.run(advanced, new DaemonLog(program, debug), start)
+                : DaemonLife.startInBackground();
     }
 }

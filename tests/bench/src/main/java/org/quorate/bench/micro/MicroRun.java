@@ -1,6 +1,7 @@
 package org.quorate.bench.micro;
 
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,8 +58,11 @@ public final class MicroRun {
     }
 
     private static Collection<RunResult> run(TimeValue iteration) {
-        String directives = Objects.requireNonNull(
-                System.getProperty("bench.directives"), "the property bench.directives must name bin/compiler.json");
+        Path jvm = Path.of(
+                Objects.requireNonNull(
+                        System.getProperty("interop.sources"),
+                        "the property interop.sources must name the source tree"),
+                "packaging/jvm");
         var options = new OptionsBuilder()
                 .mode(Mode.AverageTime)
                 .timeUnit(TimeUnit.NANOSECONDS)
@@ -69,10 +73,9 @@ public final class MicroRun {
                 .measurementTime(iteration)
                 .shouldFailOnError(true)
                 .jvmArgs(
-                        "-XX:+UseSerialGC",
-                        "-Xmx256m",
-                        "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:CompilerDirectivesFile=" + directives,
+                        "@" + jvm.resolve("common.args"),
+                        "@" + jvm.resolve("daemon.args"),
+                        "-XX:CompilerDirectivesFile=" + jvm.resolve("compiler.json"),
                         // JMH's own use
                         "--sun-misc-unsafe-memory-access=allow")
                 .build();

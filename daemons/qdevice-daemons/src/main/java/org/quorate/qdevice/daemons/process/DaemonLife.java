@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.base.log.Level;
@@ -13,13 +14,17 @@ import org.quorate.client.ClusterException;
 import org.quorate.posix.Errno;
 import org.quorate.posix.file.LockFile;
 import org.quorate.posix.local.SystemdNotify;
+import org.quorate.posix.process.BackgroundStart;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.UnusableSetting;
 
 /** From the pid file to the exit status (spec 80 §8.1, §12). */
 public final class DaemonLife {
-    /** Set by the launcher if it has put the process into the background, and waits for a word on the standard output. */
-    public static final boolean IS_DETACHED = Boolean.getBoolean("org.quorate.detached");
+    private static final String DETACHED_PROPERTY = "org.quorate.detached";
+    private static final String READY = "ready";
+
+    /** Whether {@link #startInBackground} has started this process and waits for its report on standard output. */
+    public static final boolean IS_DETACHED = Boolean.getBoolean(DETACHED_PROPERTY);
 
     /** A device or a server that runs. */
     public interface Work extends ToolSocket.Commands, Closeable {}
@@ -31,6 +36,20 @@ public final class DaemonLife {
     }
 
     private DaemonLife() {}
+
+    /**
+     * Starts this process's command line again as a daemon, and waits until that is ready or has exited.
+     *
+     * @return the exit status of this process: 0 if the daemon runs, otherwise 1
+     */
+    public static int startInBackground() throws IOException {
+        String report = BackgroundStart.run(List.of("-D" + DETACHED_PROPERTY + "=true"), List.of());
+        if (report.equals(READY + '\n')) {
+            return 0;
+        }
+        System.out.print(report);
+        return 1;
+    }
 
     /** The caller ends the process by {@link Runtime#halt}: a signal's status must not take the place of the one returned. */
     public static int run(AdvancedSettings settings, DaemonLog log, Start start) {
@@ -47,7 +66,7 @@ public final class DaemonLife {
             systemd.feedWatchdog(
                     loop, failure -> log.log(Level.WARNING, "Can't feed systemd's watchdog: " + failure.getMessage()));
             if (IS_DETACHED) {
-                System.out.println("ready");
+                System.out.println(READY);
                 org.quorate.posix.process.Session.redirectStandardStreams();
             }
             return loop.run();
