@@ -52,15 +52,52 @@ class ConfigurationChangeTest extends InteropTest {
         play("configuration-revert", true);
     }
 
+    /** Node 1, whose engine is corosync, reads its old file at the reload because its pmxcfs does not run yet. */
+    @Test
+    void aNodeThatMissedTheReloadCatchesUp() throws IOException {
+        try (Cluster cluster = Cluster.of("configuration-missed", RING, REAL, QUORATE, QUORATE)) {
+            List<PmxcfsNode> files = onSharedFile(cluster, shared(cluster, RING, 1));
+            List<PmxcfsNode> early = files.subList(1, 3);
+            try {
+                cluster.form();
+                cluster.awaitRingOfAll(LIMIT);
+                early.forEach(PmxcfsNode::start);
+                awaitReady(early);
+                change(early.getFirst(), shared(cluster, RING.with("token", "2000"), 2));
+                await(
+                        "node 2 to run with version 2",
+                        LIMIT,
+                        early,
+                        () -> versionOfEngine(cluster.node(2)).endsWith(" = 2"));
+                assertThat(versionOfEngine(cluster.node(1))).endsWith(" = 1");
+
+                files.getFirst().start();
+
+                await(
+                        "node 1 to run with version 2",
+                        LIMIT,
+                        files,
+                        () -> versionOfEngine(cluster.node(1)).endsWith(" = 2"));
+                assertThat(files.getFirst().log()).contains("still runs with version 1");
+            } finally {
+                files.forEach(PmxcfsNode::close);
+            }
+        }
+    }
+
+    /** Gives all nodes the same corosync.conf, and returns their file systems, which are not started yet. */
+    private static List<PmxcfsNode> onSharedFile(Cluster cluster, String text) throws IOException {
+        for (ClusterNode node : cluster.nodes()) {
+            Files.writeString(node.config(), text);
+            Files.createSymbolicLink(node.directory().resolve("corosync.log"), Path.of("stdout"));
+        }
+        return cluster.nodes().stream().map(PmxcfsNode::onFileOf).toList();
+    }
+
     private static void play(String name, boolean toTheEnd) throws IOException {
         try (Cluster cluster = Cluster.of(name, RING, REAL, QUORATE, QUORATE)) {
             String first = shared(cluster, RING, 1);
-            for (ClusterNode node : cluster.nodes()) {
-                Files.writeString(node.config(), first);
-                Files.createSymbolicLink(node.directory().resolve("corosync.log"), Path.of("stdout"));
-            }
-            List<PmxcfsNode> files =
-                    cluster.nodes().stream().map(PmxcfsNode::onFileOf).toList();
+            List<PmxcfsNode> files = onSharedFile(cluster, first);
             try {
                 cluster.form();
                 Membership before = cluster.awaitRingOfAll(LIMIT);

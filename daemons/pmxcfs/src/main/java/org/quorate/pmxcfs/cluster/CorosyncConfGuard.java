@@ -52,6 +52,7 @@ public final class CorosyncConfGuard {
     private final Engine engine;
     private final Peers peers;
     private final LogSink log;
+    private final MissedReload missedReload = new MissedReload();
 
     private @Nullable ReloadTrial trial;
     /** What goes on if the present trial ends with the file from before, which was on trial itself. */
@@ -233,6 +234,7 @@ public final class CorosyncConfGuard {
      */
     public void observe(long now) {
         EngineState state = engine.state();
+        repeatMissedReload(state, now);
         ReloadTrial running = trial;
         if (running != null) {
             SortedMap<String, Opinion> others = others();
@@ -260,6 +262,24 @@ public final class CorosyncConfGuard {
                 // changed by hand: what this node thinks of that nobody has asked
                 own = null;
             }
+        }
+    }
+
+    private void repeatMissedReload(EngineState state, long now) {
+        Opinion told = own;
+        // Reading the other opinions takes a turn of the owner thread, which an idle node should not cost.
+        Map<String, Opinion> others = told != null && MissedReload.isBehind(told, state) ? others() : Map.of();
+        if (!missedReload.isDue(told, state, others, now)) {
+            return;
+        }
+        Candidate present = file.present();
+        // Nobody has verified a file that was edited by hand in the meantime.
+        if (told != null && told.isOf(present)) {
+            log(
+                    Level.NOTICE,
+                    "%s is reloaded: other nodes run with it, and this node still runs with version %s"
+                            .formatted(name(present), Long.toUnsignedString(state.configVersion())));
+            engine.reload();
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +67,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     /** The ring that {@link #quorate} is about. */
     private RingId ring = RingId.NONE;
 
+    private MemberVersions memberVersions = new MemberVersions();
     private int loads;
     private boolean isAtHome;
     private ClusterInformation information = new ClusterInformation("", 0, List.of());
@@ -152,6 +154,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
                                     rememberHome();
                                 }
                             }));
+            trackMemberVersions(made);
             loads++;
             readConfiguration();
             made.watchQuorum(now -> commands.add(() -> quorumChanged(made, now)));
@@ -161,6 +164,22 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
             sayUnreachable(String.valueOf(failure.getMessage()));
             disconnect();
         }
+    }
+
+    /** Each connection gets a table of its own, so that a queued notification of an earlier connection cannot change it. */
+    private void trackMemberVersions(Cluster made) {
+        MemberVersions versions = new MemberVersions();
+        memberVersions = versions;
+        made.configuration()
+                .trackPrefix(
+                        MemberVersions.PREFIX,
+                        (key, now, before) -> commands.add(() -> {
+                            versions.onKey(key, now);
+                            showState();
+                        }));
+        made.configuration()
+                .entries(MemberVersions.PREFIX)
+                .forEach((key, value) -> versions.onKey(key, Optional.of(value)));
     }
 
     /** Whether the engine's cluster is the tree's, as far as can be told before there are others. */
@@ -280,13 +299,14 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         if (from == cluster) {
             quorate = now.quorate();
             ring = now.ring();
+            memberVersions.onMembers(now.nodes());
             showState();
             readVotes();
         }
     }
 
     private void showState() {
-        state = new EngineState(cluster != null, quorate, information.version(), loads);
+        state = new EngineState(cluster != null, quorate, information.version(), memberVersions.newest(), loads);
     }
 
     @Override

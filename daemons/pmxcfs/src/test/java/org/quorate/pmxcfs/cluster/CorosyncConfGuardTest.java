@@ -73,7 +73,12 @@ class CorosyncConfGuardTest {
 
         @Override
         public EngineState state() {
-            return new EngineState(true, ring().size() * 2 > nodes.size(), new Candidate(running).version(), loads);
+            long ringVersion = ring().stream().mapToLong(Node::version).max().orElseThrow();
+            return new EngineState(true, ring().size() * 2 > nodes.size(), version(), ringVersion, loads);
+        }
+
+        long version() {
+            return new Candidate(running).version();
         }
 
         @Override
@@ -225,6 +230,139 @@ class CorosyncConfGuardTest {
         pass(61);
         assertThat(all).extracting(Node::stance).containsOnly(Stance.KEPT);
         assertThat(all).extracting(each -> each.reloads).containsExactly(1, 0, 0);
+    }
+
+    /** Changes the file on the first two nodes and reloads. The third engine reads its old file again, and its node is returned. */
+    private Node missReload(List<Node> all, byte[] changed) {
+        change(all.subList(0, 2), changed);
+        pass(6);
+        assertThat(all).extracting(Node::version).containsExactly(2L, 2L, 1L);
+        return all.getLast();
+    }
+
+    @Test
+    void aNodeThatGetsTheFileAfterTheReloadReloadsOnce() throws IOException {
+        List<Node> all = three();
+        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        Node late = missReload(all, changed);
+
+        late.guard.follow(changed, false, now);
+        pass(3);
+
+        assertThat(late.running).isEqualTo(changed);
+        assertThat(late.lines.getLast()).contains("version 2 is reloaded", "still runs with version 1");
+        pass(100);
+        assertThat(all).extracting(each -> each.reloads).containsExactly(1, 0, 1);
+        assertThat(all).extracting(Node::stance).containsOnly(Stance.KEPT);
+    }
+
+    /** Nodes that run Proxmox's pmxcfs publish no opinion. */
+    @Test
+    void aMissedReloadIsRepeatedWithoutOpinionsOfOthers() throws IOException {
+        List<Node> all = List.of(node("n1"), node("n2"), node("n3"));
+        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        Files.write(all.get(0).file, changed);
+        Files.write(all.get(1).file, changed);
+        all.getFirst().reload();
+
+        all.getLast().guard.follow(changed, false, now);
+        pass(3);
+
+        assertThat(all).extracting(Node::version).containsOnly(2L);
+    }
+
+    /** After a restart pmxcfs finds the machine's file equal to the tree's, and starts no trial. */
+    @Test
+    void aMissedReloadIsRepeatedIfTheFileWasWrittenBeforeARestart() throws IOException {
+        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        Node late = missReload(three(), changed);
+        Files.write(late.file, changed);
+
+        late.guard.follow(changed, true, now);
+        pass(3);
+
+        assertThat(late.running).isEqualTo(changed);
+    }
+
+    @Test
+    void aNodeThatWasPartitionedDuringTheChangeReloads() throws IOException {
+        List<Node> all = three();
+        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        all.getLast().isolated = true;
+        Node late = missReload(all, changed);
+        pass(100);
+        late.isolated = false;
+
+        late.guard.follow(changed, false, now);
+        pass(3);
+
+        assertThat(late.running).isEqualTo(changed);
+    }
+
+    @Test
+    void aFileThatNoMemberRunsWithIsNotReloadedByOthers() throws IOException {
+        List<Node> all = three();
+        all.forEach(each -> each.guard.follow(ConfText.GOOD.withVersion(2).bytes(), false, now));
+        pass(100);
+        assertThat(all).extracting(each -> each.reloads).containsOnly(0);
+    }
+
+    /** The reload would make the other node's engine read a file that the cluster has not agreed on. */
+    @Test
+    void aMissedReloadWaitsWhileAnotherNodeHasANewerFile() throws IOException {
+        List<Node> all = three();
+        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        Node late = missReload(all, changed);
+        Candidate next = ConfText.GOOD.withVersion(3).candidate();
+        all.get(1).guard.follow(next.content(), false, now);
+
+        late.guard.follow(changed, false, now);
+        pass(10);
+        assertThat(late.reloads).isZero();
+
+        all.getFirst().says(next, Stance.REFUSED, "Could not open key");
+        pass(4);
+        assertThat(all).extracting(Node::version).containsOnly(2L);
+    }
+
+    @Test
+    void aMissedReloadIsNotRepeatedAgainstAnObjection() throws IOException {
+        List<Node> all = three();
+        Candidate changed = ConfText.GOOD.withVersion(2).candidate();
+        Node late = missReload(all, changed.content());
+        Files.write(late.file, changed.content());
+        all.get(1).says(changed, Stance.WITHDRAWN, "quorum was lost with it");
+
+        late.guard.follow(changed.content(), false, now);
+        pass(10);
+
+        assertThat(late.reloads).isZero();
+    }
+
+    @Test
+    void aMissedReloadDoesNotLoadAFileThatWasEditedByHand() throws IOException {
+        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        Node late = missReload(three(), changed);
+        late.guard.follow(changed, false, now);
+        Files.write(late.file, ConfText.GOOD.withVersion(9).bytes());
+
+        pass(100);
+
+        assertThat(late.reloads).isZero();
+    }
+
+    @Test
+    void anEngineThatStaysBehindCausesOnlyOneReload() throws IOException {
+        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        Node late = missReload(three(), changed);
+        late.readsAnotherFile = true;
+
+        late.guard.follow(changed, false, now);
+        pass(100);
+        late.guard.follow(changed, false, now);
+        pass(100);
+
+        assertThat(late.reloads).isEqualTo(1);
     }
 
     /** By which whoever has changed it knows when to go on. */

@@ -13,10 +13,10 @@ class ReloadTrialTest {
     private static final int GRACE = 24;
     private static final Candidate OLD = ConfText.GOOD.candidate();
     private static final Candidate NEW = ConfText.GOOD.withVersion(2).candidate();
-    private static final EngineState OLD_QUORATE = new EngineState(true, true, 1, 0);
-    private static final EngineState NEW_QUORATE = new EngineState(true, true, 2, 1);
-    private static final EngineState NEW_ALONE = new EngineState(true, false, 2, 1);
-    private static final EngineState AWAY = new EngineState(false, false, 2, 1);
+    private static final EngineState OLD_QUORATE = new EngineState(true, true, 1, 1, 0);
+    private static final EngineState NEW_QUORATE = new EngineState(true, true, 2, 2, 1);
+    private static final EngineState NEW_ALONE = new EngineState(true, false, 2, 2, 1);
+    private static final EngineState AWAY = new EngineState(false, false, 2, 2, 1);
 
     private final Map<String, Opinion> others = new HashMap<>();
     private long now = 5_000_000;
@@ -98,7 +98,7 @@ class ReloadTrialTest {
             assertThat(after(1, trial, NEW_QUORATE)).isEqualTo(Step.WAIT);
             assertThat(until(Step.REVERT, trial, NEW_ALONE)).isEqualTo(GRACE + 0.5);
             assertThat(trial.isReverted()).isTrue();
-            assertThat(after(5, trial, new EngineState(true, false, 1, 0))).isEqualTo(Step.WAIT);
+            assertThat(after(5, trial, new EngineState(true, false, 1, 1, 0))).isEqualTo(Step.WAIT);
             assertThat(until(Step.LEAVE, trial, OLD_QUORATE)).as("it helped").isEqualTo(60 + GRACE - 5);
         }
     }
@@ -143,7 +143,8 @@ class ReloadTrialTest {
     @Test
     void whatTheEngineHasNotLoadedIsNotTheReason() {
         ReloadTrial trial = trial(false);
-        assertThat(until(Step.LEAVE, trial, new EngineState(true, false, 1, 0))).isEqualTo(75);
+        assertThat(until(Step.LEAVE, trial, new EngineState(true, false, 1, 1, 0)))
+                .isEqualTo(75);
     }
 
     @Test
@@ -156,7 +157,7 @@ class ReloadTrialTest {
     void anOldFileThatDoesNotHelpGoesAgain() {
         ReloadTrial trial = trial(false);
         assertThat(until(Step.REVERT, trial, NEW_ALONE)).isEqualTo(GRACE + 0.5);
-        assertThat(until(Step.TAKE_AGAIN, trial, new EngineState(true, false, 1, 0)))
+        assertThat(until(Step.TAKE_AGAIN, trial, new EngineState(true, false, 1, 1, 0)))
                 .isEqualTo(GRACE);
         assertThat(trial.isOver()).isTrue();
         assertThat(after(100, trial, NEW_ALONE)).isEqualTo(Step.WAIT);
@@ -177,7 +178,7 @@ class ReloadTrialTest {
         Candidate same = ConfText.GOOD.withPort(5407).candidate();
         ReloadTrial trial = new ReloadTrial(same, OLD, true, 0, true, GRACE, now);
         assertThat(until(Step.RELOAD, trial, OLD_QUORATE)).isEqualTo(1);
-        assertThat(until(Step.REVERT, trial, new EngineState(true, false, 1, 1)))
+        assertThat(until(Step.REVERT, trial, new EngineState(true, false, 1, 1, 1)))
                 .isEqualTo(GRACE + 0.5);
     }
 
@@ -186,6 +187,7 @@ class ReloadTrialTest {
     void aTextWithTheSameVersionThatNobodyReloadsIsNotTheReason() {
         Candidate same = ConfText.GOOD.withPort(5407).candidate();
         ReloadTrial trial = new ReloadTrial(same, OLD, false, 0, true, GRACE, now);
-        assertThat(until(Step.LEAVE, trial, new EngineState(true, false, 1, 0))).isEqualTo(75);
+        assertThat(until(Step.LEAVE, trial, new EngineState(true, false, 1, 1, 0)))
+                .isEqualTo(75);
     }
 }
