@@ -16,6 +16,8 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-bench</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
