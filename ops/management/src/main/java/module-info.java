@@ -6,7 +6,6 @@ module org.quorate.management {
     requires org.quorate.clusterfs;
     requires org.quorate.ipc;
     requires org.quorate.client;
-    requires org.quorate.runtime;
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
@@ -22,6 +21,8 @@ module org.quorate.management {
     exports org.quorate.management.host;
     exports org.quorate.management.join;
     exports org.quorate.management.keys;
+    exports org.quorate.management.linux;
     exports org.quorate.management.peer;
+    exports org.quorate.management.spi;
     exports org.quorate.management.x509;
 }

@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.Tickets;
-import org.quorate.management.peer.HttpsPeer;
+import org.quorate.management.linux.HttpsPeer;
+import org.quorate.management.linux.LinuxNetwork;
 
 /** Who makes a request, and whether he may look at the cluster. */
 final class Access {
@@ -61,7 +61,7 @@ final class Access {
     boolean mayHaveFacts(HttpExchange exchange) {
         InetAddress from = exchange.getRemoteAddress().getAddress();
         return from.isLoopbackAddress()
-                || nodes.all().stream().map(ThisMachine::inet).anyMatch(from::equals)
+                || nodes.all().stream().map(LinuxNetwork::inet).anyMatch(from::equals)
                 || mayLook(exchange);
     }
 }

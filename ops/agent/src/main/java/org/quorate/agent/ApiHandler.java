@@ -12,10 +12,10 @@ import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.Tickets;
+import org.quorate.management.linux.HttpsPeer;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.peer.HttpsPeer;
 
 /** Between HTTP and the requests below {@code /api2/json}: who answers which, and the envelope of the answer (spec 70 §5). */
 final class ApiHandler implements HttpHandler {
@@ -33,7 +33,7 @@ final class ApiHandler implements HttpHandler {
         this.access = access;
         this.facts = facts;
         this.acts = acts;
-        this.api = new ClusterApi(log);
+        this.api = new ClusterApi(LinuxMachine.INSTANCE, log);
         this.logins = new Logins(log, key);
     }
 
@@ -85,7 +85,7 @@ final class ApiHandler implements HttpHandler {
         key.requireAnsweringTree();
         if (!user.equals(ClusterApi.NOBODY)) {
             // a login outlasts the mount, and the bare directory would pass for a tree with nothing in it
-            EtcPve.requireMount();
+            LinuxMachine.INSTANCE.etcPve().requireMount();
         }
         return api.answer(user, method, path, parameters);
     }
@@ -96,7 +96,7 @@ final class ApiHandler implements HttpHandler {
         }
         if (!name.equals(Acts.MAINTENANCE)) {
             key.requireAnsweringTree();
-            EtcPve.requireMount();
+            LinuxMachine.INSTANCE.etcPve().requireMount();
         }
         return acts.answer(user + " from " + from, name, parameters);
     }

@@ -15,12 +15,12 @@ import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.Gatherer;
 import org.quorate.diagnosis.gather.MachineSurvey;
 import org.quorate.diagnosis.gather.Site;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Operator;
 import org.quorate.management.api.Upkeep;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
 import org.quorate.management.keys.Certificates;
-import org.quorate.management.peer.HttpsPeer;
+import org.quorate.management.linux.HttpsPeer;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.Accounts;
 
@@ -54,18 +54,18 @@ public final class ApiService {
                 text.lines().forEach(line -> System.out.println("<4>" + line));
             }
         };
-        if (ThisMachine.hasPveproxy()) {
+        if (LinuxMachine.INSTANCE.hasPveproxy()) {
             log.tell("port " + HttpsPeer.PORT + " is left to pveproxy");
         }
         Listeners listeners = listeners(log);
-        Upkeep upkeep = new Upkeep(log);
+        Upkeep upkeep = new Upkeep(LinuxMachine.INSTANCE, log);
         // not later: ending a join starts and stops units, which must not wait for this one
         SystemdNotify.fromEnvironment().ready();
         // beside the listeners, for it hangs when /etc/pve does
         Thread chores = Thread.ofPlatform().daemon().name("upkeep").start(() -> keepUp(upkeep, log));
         while (chores.isAlive()) {
             listeners.update();
-            Waiting.pause(PAUSE);
+            LinuxMachine.INSTANCE.time().pause(PAUSE);
         }
         System.exit(1);
     }
@@ -75,7 +75,7 @@ public final class ApiService {
         Supplier<NodeFacts> own = () -> gatherer.gather(Gatherer.USUAL_BUDGET);
         DoctorService.start(gatherer, !Files.exists(LOGIN_DEMAND), log);
         TicketKey key = new TicketKey(Certificates.TICKET_KEY);
-        NodeAddresses nodes = new NodeAddresses(ThisMachine.COROSYNC_CONF);
+        NodeAddresses nodes = new NodeAddresses(StandardPaths.COROSYNC_CONF);
         Access access = new Access(key, nodes, LOGIN_DEMAND);
         return new Listeners(
                 log,
@@ -88,7 +88,7 @@ public final class ApiService {
         try {
             while (true) {
                 upkeep.run();
-                Waiting.pause(PAUSE);
+                LinuxMachine.INSTANCE.time().pause(PAUSE);
             }
         } catch (InterruptedIOException e) {
             log.warn("the upkeep was interrupted; the service ends");

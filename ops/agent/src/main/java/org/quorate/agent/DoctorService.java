@@ -7,9 +7,9 @@ import org.quorate.diagnosis.gather.Gatherer;
 import org.quorate.diagnosis.gather.MachineSurvey;
 import org.quorate.diagnosis.gather.Site;
 import org.quorate.diagnosis.gather.SurveyServer;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Operator;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.posix.process.Scheduling;
 
 /** What the service does for {@code quorate doctor} of its own machine. */
@@ -36,8 +36,8 @@ final class DoctorService {
     private static void rehearse(Operator log) {
         try {
             do {
-                Waiting.pause(BEFORE_REHEARSAL);
-            } while (!Files.exists(ThisMachine.COROSYNC_CONF));
+                LinuxMachine.INSTANCE.time().pause(BEFORE_REHEARSAL);
+            } while (!Files.exists(StandardPaths.COROSYNC_CONF));
             // of this thread, and those that it starts
             Scheduling.nice(NICEST);
             MachineSurvey.rehearse(new Gatherer(Site.machine()).gather(BEFORE_REHEARSAL));

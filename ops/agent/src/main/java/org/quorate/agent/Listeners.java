@@ -21,9 +21,10 @@ import javax.net.ssl.TrustManager;
 import org.quorate.base.IpAddress;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.Certificates;
-import org.quorate.management.peer.HttpsPeer;
+import org.quorate.management.linux.HttpsPeer;
+import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.linux.LinuxNetwork;
 
 /** Port 8006 on the loopback address, on that of the node's name and on those of its links, and nowhere else. Nothing here waits for /etc/pve. */
 final class Listeners {
@@ -46,7 +47,8 @@ final class Listeners {
         this.nodes = nodes;
         this.api = api;
         this.pages = pages;
-        this.identity = new NodeIdentity(() -> Certificates.served(ThisMachine.name()), log);
+        this.identity = new NodeIdentity(
+                () -> new Certificates(LinuxMachine.INSTANCE).served(LinuxMachine.INSTANCE.name()), log);
         tls.init(new KeyManager[] {identity}, new TrustManager[0], null);
     }
 
@@ -68,13 +70,13 @@ final class Listeners {
 
     private void follow() throws IOException, GeneralSecurityException {
         Set<IpAddress> wanted = new HashSet<>();
-        if (!ThisMachine.hasPveproxy()) {
-            String name = ThisMachine.name();
+        if (!LinuxMachine.INSTANCE.hasPveproxy()) {
+            String name = LinuxMachine.INSTANCE.name();
             identity.prepare(SELF_SIGNED, name);
             // each as soon as it is known, for a name service may take long over the next
             want(IpAddress.of("127.0.0.1"), wanted);
             nodes.update();
-            List<IpAddress> own = ThisMachine.interfaces().stream()
+            List<IpAddress> own = LinuxMachine.INSTANCE.interfaces().stream()
                     .map(each -> each.address())
                     .toList();
             for (IpAddress address : nodes.all()) {
@@ -82,7 +84,7 @@ final class Listeners {
                     want(address, wanted);
                 }
             }
-            IpAddress named = ThisMachine.addressOf(name).orElse(null);
+            IpAddress named = LinuxMachine.INSTANCE.addressOf(name).orElse(null);
             if (named != null) {
                 want(named, wanted);
             }
@@ -103,7 +105,7 @@ final class Listeners {
     private void listen(IpAddress address) throws IOException {
         HttpsServer server = HttpsServer.create();
         try {
-            server.bind(new InetSocketAddress(ThisMachine.inet(address), HttpsPeer.PORT), 0);
+            server.bind(new InetSocketAddress(LinuxNetwork.inet(address), HttpsPeer.PORT), 0);
         } catch (IOException e) {
             server.stop(0);
             if (refused.add(address)) {

@@ -10,12 +10,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.Waiting;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.Tickets;
+import org.quorate.management.linux.HttpsPeer;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.peer.HttpsPeer;
 import org.quorate.posix.process.Pam;
 
 /** {@code /access/ticket}. An address has one try at a time and a wrong one takes 3 s, so it can guess 20 passwords a minute. */
@@ -46,7 +46,7 @@ final class Logins {
                 log.warn("authentication failure; rhost=" + from + " user="
                         + user.substring(0, Math.min(user.length(), 80)).replaceAll("[^\\w@.-]", "?") + " msg="
                         + objection);
-                Waiting.pause(PENALTY.minusNanos(System.nanoTime() - start));
+                LinuxMachine.INSTANCE.time().pause(PENALTY.minusNanos(System.nanoTime() - start));
                 throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "authentication failure");
             }
         } finally {
@@ -68,7 +68,7 @@ final class Logins {
                     : Pam.objection("quorate", "root", password, from);
         }
         key.requireAnsweringTree();
-        return Secrets.areEqual(user, Invitation.userOf(password)) && Invitation.isOpen(user)
+        return Secrets.areEqual(user, Invitation.userOf(password)) && Invitation.isOpen(LinuxMachine.INSTANCE, user)
                 ? null
                 : "no such user or invitation";
     }

@@ -15,8 +15,7 @@ import java.util.stream.Collectors;
 import org.quorate.base.IpAddress;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
-import org.quorate.management.host.FileTrees;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.linux.LinuxMachine;
 
 /**
  * The addresses of all nodes in corosync.conf. They are picked from its lines, and none is forgotten while the file cannot be parsed: a broken file
@@ -44,7 +43,7 @@ final class NodeAddresses {
     }
 
     void update() throws IOException {
-        String text = FileTrees.text(file);
+        String text = LinuxMachine.INSTANCE.files().text(file);
         boolean hasUnresolved = known.containsValue(Set.of());
         if (text.equals(lastText) && !hasUnresolved && System.nanoTime() - resolvedNanos < RESOLVE_EVERY.toNanos()) {
             return;
@@ -56,7 +55,7 @@ final class NodeAddresses {
         }
         for (String host : hosts) {
             Set<IpAddress> addresses = known.computeIfAbsent(host, _ -> new HashSet<>());
-            ThisMachine.resolve(host).ifPresent(addresses::add);
+            LinuxMachine.INSTANCE.resolve(host).ifPresent(addresses::add);
         }
         all = known.values().stream().flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
         lastText = text;

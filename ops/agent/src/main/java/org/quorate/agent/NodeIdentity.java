@@ -17,8 +17,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.FileTrees;
 import org.quorate.management.keys.Certificates;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.x509.Pem;
 import org.quorate.management.x509.PrivateKeys;
 
@@ -75,7 +75,8 @@ final class NodeIdentity extends X509ExtendedKeyManager {
     private void load() {
         try {
             Path file = served.file();
-            List<X509Certificate> chain = Pem.certificates(FileTrees.bytes(file));
+            List<X509Certificate> chain =
+                    Pem.certificates(LinuxMachine.INSTANCE.files().bytes(file));
             Identity former = shown;
             if (!chain.isEmpty() && (former == null || !former.chain().equals(chain))) {
                 isLoading = true;
@@ -95,7 +96,7 @@ final class NodeIdentity extends X509ExtendedKeyManager {
     private static PrivateKey keyOf(Path certificateFile, X509Certificate certificate) throws IOException {
         Path file = Certificates.keyOf(certificateFile);
         String algorithm = certificate.getPublicKey().getAlgorithm();
-        return PrivateKeys.read(FileTrees.bytes(file))
+        return PrivateKeys.read(LinuxMachine.INSTANCE.files().bytes(file))
                 .filter(key -> key.getAlgorithm().equals(algorithm))
                 .orElseThrow(() -> new Refusal(file + " is missing or holds no unencrypted " + algorithm + " key"));
     }

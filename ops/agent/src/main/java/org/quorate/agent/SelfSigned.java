@@ -15,7 +15,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.FileTrees;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.x509.CertificateIssuer;
 import org.quorate.management.x509.KeySource;
 import org.quorate.management.x509.Pem;
@@ -28,7 +28,7 @@ final class SelfSigned {
     /** Makes a new one if the file is missing, damaged or expired. */
     static Identity of(Path file, String node, Operator log) throws GeneralSecurityException {
         try {
-            return parse(FileTrees.text(file));
+            return parse(LinuxMachine.INSTANCE.files().text(file));
         } catch (IOException | GeneralSecurityException useless) {
             String made = make(node.replaceAll("[^a-zA-Z0-9-]", "-"));
             keep(file, made, log);
@@ -59,7 +59,7 @@ final class SelfSigned {
     private static void keep(Path file, String text, Operator log) {
         try {
             Files.createDirectories(file.getParent());
-            FileTrees.replace(file, text, "rw-------");
+            LinuxMachine.INSTANCE.files().replace(file, text, "rw-------");
         } catch (IOException e) {
             log.warn("the next start will show another certificate, for " + file + " cannot be written: "
                     + Refusal.of(e).text());

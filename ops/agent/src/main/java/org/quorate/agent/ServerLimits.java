@@ -1,7 +1,7 @@
 package org.quorate.agent;
 
 import org.quorate.agent.dashboard.Dashboard;
-import org.quorate.management.peer.HttpsPeer;
+import org.quorate.management.spi.Peer;
 
 /** The JDK's server takes its limits from properties of the process, when the first one is made. */
 final class ServerLimits {
@@ -15,7 +15,7 @@ final class ServerLimits {
 
     static void apply() {
         // also ends the stream of a viewer who has stopped reading
-        long answerSeconds = 2 * Math.max(HttpsPeer.CHANGE_SECONDS, Dashboard.STREAM.toSeconds());
+        long answerSeconds = 2 * Math.max(Peer.CHANGE_SECONDS, Dashboard.STREAM.toSeconds());
         System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
         System.setProperty("sun.net.httpserver.maxReqTime", Integer.toString(REQUEST_SECONDS));
         System.setProperty("sun.net.httpserver.maxRspTime", Long.toString(answerSeconds));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.quorate.management.Refusal;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.Tickets;
+import org.quorate.management.linux.LinuxMachine;
 
 /**
  * The key of logins: the cluster's, as the tree has it now or had it last. Until there has been one, a key of this process stands in, so that root
@@ -21,7 +22,8 @@ final class TicketKey {
 
     private final Path file;
     private final TreeReading reading = new TreeReading(this::read);
-    private volatile Tickets tickets = new Tickets(Secrets.random(32), Clock.systemUTC());
+    private volatile Tickets tickets =
+            new Tickets(Secrets.random(LinuxMachine.INSTANCE.random(), 32), Clock.systemUTC());
 
     TicketKey(Path file) {
         this.file = file;

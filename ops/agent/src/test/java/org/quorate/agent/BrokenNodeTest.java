@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.IpAddress;
-import org.quorate.management.host.Programs;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Tickets;
+import org.quorate.management.linux.LinuxMachine;
 
 /** What the service needs in order to answer, on a node whose files are broken. */
 class BrokenNodeTest {
@@ -42,10 +42,12 @@ class BrokenNodeTest {
         identity.prepare(directory.resolve("own.pem"), "lonely");
         assertThat(shown(identity)).contains("CN=lonely");
 
-        Programs.must(
-                ("openssl req -x509 -batch -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=member -out "
-                                + served + " -keyout " + Certificates.keyOf(served))
-                        .split(" "));
+        LinuxMachine.INSTANCE
+                .programs()
+                .must(
+                        ("openssl req -x509 -batch -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=member -out "
+                                        + served + " -keyout " + Certificates.keyOf(served))
+                                .split(" "));
         Objects.requireNonNull(tree.get()).complete(served);
         long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         while (!shown(identity).equals("CN=member")) {

@@ -27,7 +27,8 @@ import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.FactsJson;
 import org.quorate.management.Signature;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.peer.HttpsPeer;
+import org.quorate.management.linux.HttpsPeer;
+import org.quorate.management.linux.LinuxMachine;
 
 class OpenApiHandlerTest {
     private final JsonNode description = served();
@@ -35,7 +36,7 @@ class OpenApiHandlerTest {
     private final NodeFacts facts = NodeFacts.unknown("pve1", 0, "not asked");
 
     OpenApiHandlerTest() {
-        requests.putAll(new ClusterApi(System.out::println).requests());
+        requests.putAll(new ClusterApi(LinuxMachine.INSTANCE, System.out::println).requests());
         requests.putAll(new Acts(() -> facts, System.out::println).requests());
         requests.put("GET " + FactsAnswer.PATH, Signature.NONE);
     }

@@ -19,7 +19,7 @@ import org.quorate.management.firewall.AllowList;
 import org.quorate.management.firewall.PacketFilter;
 import org.quorate.management.firewall.Port;
 import org.quorate.management.firewall.Trial;
-import org.quorate.management.host.Waiting;
+import org.quorate.management.linux.LinuxMachine;
 
 /** {@code quorate firewall --apply}: tells what will happen, loads the rules behind the dead man's switch, watches the links, and asks. */
 final class FirewallTrial {
@@ -115,9 +115,9 @@ final class FirewallTrial {
             return;
         }
         System.out.println("Watching the links for " + Words.duration(noticeTime.toMillis()) + ".");
-        Waiting.pause(noticeTime);
+        LinuxMachine.INSTANCE.time().pause(noticeTime);
         List<String> lost = new ArrayList<>();
-        boolean holds = Waiting.upTo(GRACE_SECONDS, () -> {
+        boolean holds = LinuxMachine.INSTANCE.time().upTo(GRACE_SECONDS, () -> {
             lost.clear();
             try {
                 RingReach.down(ring).stream()
@@ -143,7 +143,8 @@ final class FirewallTrial {
         FutureTask<Boolean> answer = new FutureTask<>(
                 () -> "yes".equalsIgnoreCase(String.valueOf(input.readLine()).strip()));
         Thread.ofPlatform().daemon().start(answer);
-        boolean _ = Waiting.upTo(Integer.MAX_VALUE, () -> answer.isDone() || !isOfUse.getAsBoolean());
+        boolean _ =
+                LinuxMachine.INSTANCE.time().upTo(Integer.MAX_VALUE, () -> answer.isDone() || !isOfUse.getAsBoolean());
         if (!answer.isDone()) {
             System.out.println();
         }

@@ -20,8 +20,9 @@ import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
 import org.quorate.management.host.MachineLock;
 import org.quorate.management.keys.Secrets;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
 
 /** The two steps of every act. A request is answered with a plan and its seal; one with that seal is carried out, if the plan is still the same. */
 public final class Acts {
@@ -55,7 +56,7 @@ public final class Acts {
     }
 
     private static Closeable machineLock() throws IOException {
-        ExclusiveLock taken = MachineLock.takeIfFree();
+        FileAccess.Lock taken = MachineLock.takeIfFree(LinuxMachine.INSTANCE);
         if (taken == null) {
             throw new Refusal(
                     Refusal.Kind.BUSY, "another change is under way on this machine; try again when it is done");

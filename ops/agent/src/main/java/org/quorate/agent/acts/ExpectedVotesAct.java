@@ -9,6 +9,7 @@ import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
 import org.quorate.management.change.ExpectedVotes;
 import org.quorate.management.conf.ListedNode;
+import org.quorate.management.linux.LinuxMachine;
 
 /** {@code pvecm expected}. */
 final class ExpectedVotesAct implements Act {
@@ -20,7 +21,7 @@ final class ExpectedVotesAct implements Act {
     @Override
     public Plan plan(Given given) throws IOException {
         int expected = given.number("expected", 0);
-        ExpectedVotes.Outlook outlook = ExpectedVotes.outlook(expected);
+        ExpectedVotes.Outlook outlook = new ExpectedVotes(LinuxMachine.INSTANCE).outlook(expected);
         List<String> effects = new ArrayList<>();
         effects.add("Quorum will need " + outlook.quorum() + " of " + expected
                 + " votes, on all nodes of this ring. Present: " + outlook.present() + '.');
@@ -39,6 +40,6 @@ final class ExpectedVotesAct implements Act {
 
     @Override
     public void run(Given given, Operator operator) throws IOException {
-        ExpectedVotes.set(given.number("expected", 0), false, operator);
+        new ExpectedVotes(LinuxMachine.INSTANCE).set(given.number("expected", 0), false, operator);
     }
 }

@@ -14,6 +14,7 @@ import org.quorate.management.ValueFormat;
 import org.quorate.management.change.LinkChange;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
+import org.quorate.management.linux.LinuxMachine;
 
 /** {@code pvecm address}. */
 final class LinkAct implements Act {
@@ -33,7 +34,7 @@ final class LinkAct implements Act {
     public Plan plan(Given given) throws IOException {
         int link = given.number("link", 0);
         Map<String, String> addresses = addresses(given);
-        ClusterConf conf = LinkChange.requirePossible();
+        ClusterConf conf = LinkChange.requirePossible(LinuxMachine.INSTANCE);
         String command = command(given.text("verb"), link, addresses);
         Map<String, String> former = new TreeMap<>();
         for (ListedNode node : conf.nodes()) {
@@ -79,7 +80,7 @@ final class LinkAct implements Act {
     @Override
     public void run(Given given, Operator operator) throws IOException {
         int link = given.number("link", 0);
-        try (LinkChange change = new LinkChange(operator)) {
+        try (LinkChange change = new LinkChange(LinuxMachine.INSTANCE, operator)) {
             switch (given.text("verb")) {
                 case "add" -> change.add(link, addresses(given));
                 case "change" -> change.move(link, addresses(given));

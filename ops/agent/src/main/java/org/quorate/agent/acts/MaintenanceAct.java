@@ -13,7 +13,7 @@ import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
-import org.quorate.management.host.Programs;
+import org.quorate.management.linux.LinuxMachine;
 
 /** Takes this node out of the ring in order, so that the others wait for no timeout, and brings it back. */
 final class MaintenanceAct implements Act {
@@ -82,7 +82,7 @@ final class MaintenanceAct implements Act {
     @Override
     public void run(Given given, Operator operator) throws IOException {
         boolean begins = given.text("verb").equals("begin");
-        Programs.must((begins ? STOP : START).split(" "));
+        LinuxMachine.INSTANCE.programs().must((begins ? STOP : START).split(" "));
         operator.tell(begins ? "The engine is stopped." : "The engine is started.");
     }
 }

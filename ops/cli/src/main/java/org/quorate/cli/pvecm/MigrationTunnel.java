@@ -17,9 +17,9 @@ import org.quorate.management.Given;
 import org.quorate.management.Refusal;
 import org.quorate.management.Subnet;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
-import org.quorate.management.host.Programs;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.linux.LinuxNetwork;
+import org.quorate.management.linux.LinuxPrograms;
 import org.quorate.posix.net.InterfaceAddress;
 
 /** {@code pvecm mtunnel} (spec 70 §1.11). */
@@ -31,12 +31,12 @@ final class MigrationTunnel {
     private MigrationTunnel() {}
 
     static int run(Verb.Call call, Terminal terminal) throws IOException {
-        if (!EtcPve.isQuorate()) {
+        if (!LinuxMachine.INSTANCE.etcPve().isQuorate()) {
             terminal.tell("no quorum");
         } else if (call.given().isOn("get_migration_ip")) {
             terminal.tell(address(call.given()).map(ip -> "ip: '" + ip + "'").orElse("no ip"));
         } else if (call.given().isOn("run-command")) {
-            return runCommand(address(call.given()).orElse(ThisMachine.address()), call.rest(), terminal);
+            return runCommand(address(call.given()).orElse(LinuxMachine.INSTANCE.address()), call.rest(), terminal);
         } else {
             terminal.tell("tunnel online");
             String line = "";
@@ -49,7 +49,7 @@ final class MigrationTunnel {
 
     private static Optional<IpAddress> address(Given given) throws IOException {
         Matcher configured = Pattern.compile("(?m)^migration:.*network=([^,\\s]+)")
-                .matcher(FileTrees.text(EtcPve.ROOT.resolve("datacenter.cfg")));
+                .matcher(LinuxMachine.INSTANCE.files().text(EtcPve.ROOT.resolve("datacenter.cfg")));
         String network = !given.has("migration_network") && configured.find()
                 ? configured.group(1)
                 : given.text("migration_network");
@@ -57,7 +57,7 @@ final class MigrationTunnel {
             return Optional.empty();
         }
         Subnet subnet = Subnet.parse(network);
-        List<IpAddress> found = ThisMachine.interfaces().stream()
+        List<IpAddress> found = LinuxMachine.INSTANCE.interfaces().stream()
                 .map(InterfaceAddress::address)
                 .filter(address -> subnet != null && subnet.contains(address))
                 .distinct()
@@ -94,7 +94,7 @@ final class MigrationTunnel {
                     }
                 }
             });
-            return Programs.await(process);
+            return LinuxPrograms.await(process);
         }
     }
 
@@ -113,7 +113,7 @@ final class MigrationTunnel {
     private static Socket accept(IpAddress address, Terminal terminal) throws IOException {
         String reason = "";
         for (int port = FIRST_PORT; port < FIRST_PORT + PORTS; port++) {
-            try (ServerSocket server = new ServerSocket(port, 1, ThisMachine.inet(address))) {
+            try (ServerSocket server = new ServerSocket(port, 1, LinuxNetwork.inet(address))) {
                 terminal.tell(address + "\n" + port);
                 server.setSoTimeout(ACCEPT_MILLIS);
                 return server.accept();

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.quorate.management.Given;
-import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
+import org.quorate.management.change.CertificateUpdate;
 import org.quorate.management.change.Creation;
 import org.quorate.management.change.DeviceSetup;
 import org.quorate.management.change.ExpectedVotes;
@@ -25,19 +25,17 @@ import org.quorate.management.change.Removal;
 import org.quorate.management.change.Renaming;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
 import org.quorate.management.join.CatchUp;
 import org.quorate.management.join.JoinJournal;
 import org.quorate.management.join.Joining;
 import org.quorate.management.join.Reception;
 import org.quorate.management.keys.Invitation;
-import org.quorate.management.keys.NodeFiles;
-import org.quorate.management.keys.SshKeys;
 import org.quorate.management.keys.Tickets;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
 import org.quorate.posix.process.Accounts;
 
 /** {@code pvecm}: from the command line to the exit status (spec 70 §1). */
@@ -47,7 +45,6 @@ public final class Pvecm {
     /** Of {@code catchup}: the one status for which corosync.service does not start. */
     private static final int REMOVED = 3;
 
-    private static final int CERTIFICATES_SECONDS = 80;
     private static final int INVITATION_MINUTES = 30;
 
     /** Runs one of the compatible tools. */
@@ -56,6 +53,7 @@ public final class Pvecm {
         int run(String... words);
     }
 
+    private final Machine machine = LinuxMachine.INSTANCE;
     private final Tools tools;
     private Terminal terminal = new Terminal("1".equals(System.getenv("PVECM_CLASSIC")));
 
@@ -102,16 +100,16 @@ public final class Pvecm {
         }
         boolean needsNoMount = verb == Verb.CATCHUP
                 || verb == Verb.UPDATECERTS
-                || ((verb == Verb.ADD || verb == Verb.REPLACE) && JoinJournal.isPending());
-        if (!needsNoMount && !EtcPve.isMounted()) {
-            String name = ThisMachine.name();
-            terminal.advise((ThisMachine.addressOf(name).isPresent()
+                || ((verb == Verb.ADD || verb == Verb.REPLACE) && JoinJournal.isPending(machine));
+        if (!needsNoMount && !machine.etcPve().isMounted()) {
+            String name = machine.name();
+            terminal.advise((machine.addressOf(name).isPresent()
                             ? ""
                             : "pmxcfs needs the name '" + name
                                     + "' to resolve to an address that other machines can reach.\n"
-                                    + ThisMachine.hostsAdvice(name) + '\n')
+                                    + machine.hostsAdvice(name) + '\n')
                     + "Start it: systemctl enable --now pve-cluster");
-            EtcPve.requireMount();
+            machine.etcPve().requireMount();
         }
     }
 
@@ -129,21 +127,21 @@ public final class Pvecm {
             case EXPECTED ->
                 terminal.wantsClassic()
                         ? quorumtool("-e", given.text("expected"))
-                        : change(() ->
-                                ExpectedVotes.set(given.number("expected", 0), given.isOn("others-are-off"), terminal));
-            case KEYGEN -> change(() -> Creation.makeKey(Path.of(given.text("filename")), terminal));
-            case CREATE -> change(() -> Creation.run(given, terminal));
-            case ADD, REPLACE -> change(new Joining(given, verb == Verb.REPLACE, terminal)::run);
-            case ADDNODE -> change(() -> new Reception(terminal).addNode(given));
-            case DELNODE -> change(() -> Removal.run(given.text("node"), terminal));
-            case LEAVE -> change(() -> Leaving.run(given.isOn("yes"), terminal));
-            case RENAME -> change(() -> Renaming.run(given.text("name"), terminal));
-            case UPDATECERTS -> change(() -> updateCertificates(given));
+                        : change(() -> new ExpectedVotes(machine)
+                                .set(given.number("expected", 0), given.isOn("others-are-off"), terminal));
+            case KEYGEN -> change(() -> new Creation(machine).makeKey(Path.of(given.text("filename")), terminal));
+            case CREATE -> change(() -> new Creation(machine).run(given, terminal));
+            case ADD, REPLACE -> change(new Joining(machine, given, verb == Verb.REPLACE, terminal)::run);
+            case ADDNODE -> change(() -> new Reception(machine, terminal).addNode(given));
+            case DELNODE -> change(() -> new Removal(machine).run(given.text("node"), terminal));
+            case LEAVE -> change(() -> new Leaving(machine).run(given.isOn("yes"), terminal));
+            case RENAME -> change(() -> new Renaming(machine).run(given.text("name"), terminal));
+            case UPDATECERTS -> change(() -> new CertificateUpdate(machine).run(given, terminal));
             case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(() -> changeLink(verb, call));
-            case QDEVICE_SETUP -> change(new DeviceSetup(given, terminal)::setUp);
-            case QDEVICE_REMOVE -> change(new DeviceSetup(given, terminal)::remove);
+            case QDEVICE_SETUP -> change(new DeviceSetup(machine, given, terminal)::setUp);
+            case QDEVICE_REMOVE -> change(new DeviceSetup(machine, given, terminal)::remove);
             case QDEVICE_STATUS -> {
-                if (!EtcPve.requireCluster().hasQuorumDevice()) {
+                if (!machine.etcPve().requireCluster().hasQuorumDevice()) {
                     throw new Refusal("No QDevice configured!");
                 }
                 yield tools.run("qdevice-tool", given.isOn("verbose") ? "-sv" : "-s");
@@ -186,8 +184,8 @@ public final class Pvecm {
     }
 
     private int status(boolean json) throws IOException {
-        ClusterConf conf = EtcPve.requireCluster();
-        CatchUp.removal().ifPresent(terminal::warn);
+        ClusterConf conf = machine.etcPve().requireCluster();
+        new CatchUp(machine).removal().ifPresent(terminal::warn);
         if (json) {
             return quorumtool("-s", "--json");
         }
@@ -207,7 +205,7 @@ public final class Pvecm {
     }
 
     private int quorumtool(String... options) throws IOException {
-        ClusterConf _ = EtcPve.requireCluster();
+        ClusterConf _ = machine.etcPve().requireCluster();
         return tools.run(
                 Stream.concat(Stream.of("quorumtool"), Stream.of(options)).toArray(String[]::new));
     }
@@ -227,7 +225,7 @@ public final class Pvecm {
             if (!given.text("path").startsWith("/quorate/")) {
                 throw new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "only paths below /quorate are answered here");
             }
-            return ApiJson.success(new ClusterApi(System.err::println)
+            return ApiJson.success(new ClusterApi(machine, System.err::println)
                             .answer(Tickets.ROOT, given.text("method"), given.text("path"), parameters))
                     .put("status", HttpURLConnection.HTTP_OK);
         } catch (IOException e) {
@@ -237,65 +235,25 @@ public final class Pvecm {
     }
 
     private int catchUp() throws IOException {
-        CatchUp.run(terminal);
-        Optional<String> removal = CatchUp.removal();
+        new CatchUp(machine).run(terminal);
+        Optional<String> removal = new CatchUp(machine).removal();
         removal.ifPresent(terminal::warn);
         return removal.isPresent() ? REMOVED : 0;
     }
 
     /** The word alone is on the standard output, for scripts. */
     private int invite(int minutes) throws IOException {
-        String word = Invitation.issue(Duration.ofMinutes(minutes)).text();
+        String word = Invitation.issue(machine, Duration.ofMinutes(minutes)).text();
         terminal.warn("Good for one node and " + minutes
                 + " minutes, and worth root's password. There, run 'pvecm add --invite -' and paste this word:");
         return print(word);
     }
 
-    private void updateCertificates(Given given) throws IOException {
-        Operator operator = given.isOn("silent") ? new Silence(terminal) : terminal;
-        for (int waited = 0; !EtcPve.isQuorate(); waited += 5) {
-            if (waited >= CERTIFICATES_SECONDS) {
-                String late =
-                        "got timeout when trying to ensure cluster certificates and base file hierarchy is set up - no quorum (yet) or hung pmxcfs?";
-                if (!given.isOn("silent")) {
-                    throw new Refusal(late);
-                }
-                terminal.warn(late);
-                return;
-            }
-            operator.tell("waiting for pmxcfs mount to appear and get quorate...");
-            boolean _ = Waiting.upTo(5, EtcPve::isQuorate);
-        }
-        // pveproxy runs this when a join restarts it, and that join has the lock
-        try (ExclusiveLock lock = given.isOn("silent") ? MachineLock.takeIfFree() : MachineLock.take(operator)) {
-            if (lock != null) {
-                NodeFiles.update(given.isOn("force"), "", operator);
-                if (given.isOn("unmerge-known-hosts")) {
-                    operator.tell("unmerge SSH known hosts");
-                    SshKeys.unshareKnownHosts();
-                }
-                NodeFiles.makeObservedDirectories(operator);
-            }
-        }
-    }
-
-    private record Silence(Terminal terminal) implements Operator {
-        @Override
-        public void tell(String line) {
-            // only warnings are wanted
-        }
-
-        @Override
-        public void warn(String line) {
-            terminal.warn(line);
-        }
-    }
-
     private void changeLink(Verb verb, Verb.Call call) throws IOException {
         Map<String, String> addresses = LinkChange.addresses(call.rest());
         int link = call.given().number("link", 0);
-        try (ExclusiveLock _ = MachineLock.take(terminal);
-                LinkChange change = new LinkChange(terminal)) {
+        try (FileAccess.Lock _ = MachineLock.take(machine, terminal);
+                LinkChange change = new LinkChange(machine, terminal)) {
             switch (verb) {
                 case ADDRESS_ADD -> change.add(link, addresses);
                 case ADDRESS_CHANGE -> change.move(link, addresses);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.host.Subprocess;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.Programs;
+import org.quorate.management.linux.LinuxPrograms;
 
 /** The operator who has typed the command. Without a terminal, answers are lines of the standard input. */
 final class Terminal implements Operator {
@@ -95,7 +95,7 @@ final class Terminal implements Operator {
 
     /** Whether the standard input is a terminal. Java's console would show the password when only the output goes to a pipe. */
     private static boolean stty(String setting) throws IOException {
-        return Programs.await(Subprocess.builder(List.of("stty", setting))
+        return LinuxPrograms.await(Subprocess.builder(List.of("stty", setting))
                         .redirectInput(ProcessBuilder.Redirect.INHERIT)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .redirectError(ProcessBuilder.Redirect.DISCARD)

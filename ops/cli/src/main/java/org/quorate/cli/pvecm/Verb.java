@@ -14,6 +14,7 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
+import org.quorate.management.change.CertificateUpdate;
 import org.quorate.management.change.Creation;
 import org.quorate.management.change.DeviceSetup;
 import org.quorate.management.change.LinkChange;
@@ -41,7 +42,7 @@ public enum Verb {
     QDEVICE_REMOVE("qdevice remove", Signature.NONE.flag("others-are-off")),
     QDEVICE_SETUP("qdevice setup", DeviceSetup.PARAMETERS),
     STATUS("status", Signature.NONE.flag("json")),
-    UPDATECERTS("updatecerts", Signature.NONE.flag("force").flag("silent").flag("unmerge-known-hosts")),
+    UPDATECERTS("updatecerts", CertificateUpdate.PARAMETERS),
 
     ADDRESS_ADD("address add", LinkChange.PARAMETERS),
     ADDRESS_CHANGE("address change", LinkChange.PARAMETERS),

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.quorate.base.IpAddress;
 import org.quorate.cli.tools.GetOpt;
 import org.quorate.cli.tools.HelpText;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
 import org.quorate.qdevice.daemons.certificates.Authority;
@@ -73,7 +73,8 @@ final class Inviting {
     }
 
     private static String ownAddress() throws IOException {
-        return ThisMachine.addressOf(ThisMachine.name())
+        return LinuxMachine.INSTANCE
+                .addressOf(LinuxMachine.INSTANCE.name())
                 .map(IpAddress::toString)
                 .orElse("");
     }

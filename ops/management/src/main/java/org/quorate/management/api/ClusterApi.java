@@ -23,7 +23,7 @@ import org.quorate.management.change.EveryNode;
 import org.quorate.management.change.Removal;
 import org.quorate.management.conf.NodeAddition;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.join.CatchUp;
 import org.quorate.management.join.InboundProbe;
 import org.quorate.management.join.Joining;
@@ -54,13 +54,19 @@ public final class ClusterApi {
 
     private record Route(Pattern request, Audience audience, Signature signature, Reply reply) {}
 
+    private final Machine machine;
+    private final EtcPve etcPve;
     private final List<Route> routes = new ArrayList<>();
     private final Map<String, Signature> requests = new TreeMap<>();
+    private final ClusterViews views;
 
-    public ClusterApi(Operator log) {
+    public ClusterApi(Machine machine, Operator log) {
+        this.machine = machine;
+        this.views = new ClusterViews(machine);
+        this.etcPve = machine.etcPve();
         addViews();
         addChanges(log);
-        addOwn(new Reception(log));
+        addOwn(new Reception(machine, log));
     }
 
     private void addViews() {
@@ -76,40 +82,40 @@ public final class ClusterApi {
                         version.replaceFirst("^(\\d+\\.\\d+).*", "$1"),
                         "repoid",
                         "quorate"));
-        view("/cluster/status", (_, _) -> ClusterViews.status());
+        view("/cluster/status", (_, _) -> views.status());
         route(
                 "GET /cluster/resources",
                 Audience.ROOT,
                 Signature.NONE.optional("type", ValueFormat.oneOf(ClusterResources.TYPES)),
-                (given, _) -> ClusterViews.resources().list(given.text("type")));
+                (given, _) -> views.resources().list(given.text("type")));
         route(
                 "GET /cluster/log",
                 Audience.ROOT,
                 Signature.NONE.optional("max", ValueFormat.atLeast(1)),
-                (given, _) -> ClusterViews.log(given.number("max", Integer.MAX_VALUE)));
-        view("/nodes", (_, _) -> ClusterViews.resources().list("node"));
+                (given, _) -> views.log(given.number("max", Integer.MAX_VALUE)));
+        view("/nodes", (_, _) -> views.resources().list("node"));
         view(
                 "/cluster/config",
                 (_, _) -> Stream.of("nodes", "totem", "join", "qdevice", "apiversion")
                         .map(name -> Map.of("name", name))
                         .toList());
-        view("/cluster/config/nodes", (_, _) -> ClusterViews.nodes(EtcPve.conf()));
-        view("/cluster/config/totem", (_, _) -> ClusterViews.totem(EtcPve.conf()));
-        view("/cluster/config/qdevice", (_, _) -> ClusterViews.quorumDevice());
+        view("/cluster/config/nodes", (_, _) -> ClusterViews.nodes(etcPve.conf()));
+        view("/cluster/config/totem", (_, _) -> ClusterViews.totem(etcPve.conf()));
+        view("/cluster/config/qdevice", (_, _) -> views.quorumDevice());
         route("GET /cluster/config/apiversion", Audience.INVITED, Signature.NONE, (_, _) -> 1);
         route(
                 "GET /cluster/config/join",
                 Audience.ROOT,
                 Signature.NONE.optional("node", ValueFormat.NODE),
-                (given, _) ->
-                        ClusterViews.joinInformation(given.has("node") ? given.text("node") : ThisMachine.name()));
+                (given, _) -> views.joinInformation(given.has("node") ? given.text("node") : machine.name()));
     }
 
     private void addChanges(Operator log) {
-        Tasks tasks = new Tasks(log);
+        Tasks tasks = new Tasks(machine, log);
         route("POST /cluster/config", Audience.ROOT, Creation.PARAMETERS, (given, _) -> {
-            Creation.requireNoCluster();
-            return tasks.start("clustercreate", given.text("clustername"), operator -> Creation.run(given, operator));
+            new Creation(machine).requireNoCluster();
+            return tasks.start(
+                    "clustercreate", given.text("clustername"), operator -> new Creation(machine).run(given, operator));
         });
         Signature join = Signature.ofNode(0)
                 .flag("force")
@@ -120,15 +126,16 @@ public final class ClusterApi {
                 "POST /cluster/config/join",
                 Audience.ROOT,
                 join,
-                (given, _) -> tasks.start("clusterjoin", "", operator -> new Joining(given, false, operator).run()));
+                (given, _) ->
+                        tasks.start("clusterjoin", "", operator -> new Joining(machine, given, false, operator).run()));
         route(
                 "POST /cluster/config/nodes/{node}",
                 Audience.ROOT,
                 NodeAddition.PARAMETERS,
-                (given, _) -> new Reception(log).addNode(given));
+                (given, _) -> new Reception(machine, log).addNode(given));
         Signature node = Signature.NONE.required("node", ValueFormat.NODE);
         route("DELETE /cluster/config/nodes/{node}", Audience.ROOT, node, (given, _) -> {
-            Removal.run(given.text("node"), log);
+            new Removal(machine).run(given.text("node"), log);
             return null;
         });
         Signature task = node.required("upid", ValueFormat.TEXT)
@@ -148,22 +155,31 @@ public final class ClusterApi {
     }
 
     private void addOwn(Reception reception) {
-        view(EveryNode.PATH, (_, _) -> EveryNode.answer());
-        route("POST " + CatchUp.PATH, Audience.ANYBODY, CatchUp.PARAMETERS, (given, _) -> CatchUp.answer(given));
+        view(EveryNode.PATH, (_, _) -> new EveryNode(machine).answer());
+        route(
+                "POST " + CatchUp.PATH,
+                Audience.ANYBODY,
+                CatchUp.PARAMETERS,
+                (given, _) -> new CatchUp(machine).answer(given));
         route("POST /quorate/join/check", Audience.INVITED, Reception.PARAMETERS, (given, _) -> reception.check(given));
         route(
                 "POST /quorate/join/probe",
                 Audience.INVITED,
                 InboundProbe.PARAMETERS,
-                (given, _) -> given.text("member").equals(ThisMachine.name())
-                        ? InboundProbe.send(given)
-                        : Fellows.call(
-                                EtcPve.conf().requiredNode(given.text("member")),
-                                Fellows.QUESTION_SECONDS,
-                                "POST",
-                                "/quorate/send",
-                                given.matching(".*")));
-        route("POST /quorate/send", Audience.ROOT, InboundProbe.PARAMETERS, (given, _) -> InboundProbe.send(given));
+                (given, _) -> given.text("member").equals(machine.name())
+                        ? new InboundProbe(machine).send(given)
+                        : new Fellows(machine)
+                                .call(
+                                        etcPve.conf().requiredNode(given.text("member")),
+                                        Fellows.QUESTION_SECONDS,
+                                        "POST",
+                                        "/quorate/send",
+                                        given.matching(".*")));
+        route(
+                "POST /quorate/send",
+                Audience.ROOT,
+                InboundProbe.PARAMETERS,
+                (given, _) -> new InboundProbe(machine).send(given));
         route("POST /quorate/join", Audience.INVITED, Reception.PARAMETERS, reception::admit);
         route(
                 "DELETE /quorate/join/{attempt}",
@@ -209,11 +225,11 @@ public final class ClusterApi {
         throw new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "Method '" + method + ' ' + path + "' not implemented");
     }
 
-    private static void admit(String user, Audience audience) throws IOException {
+    private void admit(String user, Audience audience) throws IOException {
         if (audience == Audience.ANYBODY || user.equals(Tickets.ROOT)) {
             return;
         }
-        if (!Invitation.isOpen(user)) {
+        if (!Invitation.isOpen(machine, user)) {
             throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "No ticket");
         }
         if (audience == Audience.ROOT) {

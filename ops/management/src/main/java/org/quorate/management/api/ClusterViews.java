@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
@@ -14,17 +13,25 @@ import org.quorate.config.file.ConfDocument;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Programs;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.FileAccess;
 
 /** The answers that only tell something (spec 70 §5, §5.1). */
 final class ClusterViews {
     private static final Path QDEVICE = Path.of("/var/run/corosync-qdevice/corosync-qdevice.sock");
 
-    private ClusterViews() {}
+    private final Machine machine;
+    private final FileAccess files;
+    private final EtcPve etcPve;
+
+    ClusterViews(Machine machine) {
+        this.machine = machine;
+        this.files = machine.files();
+        this.etcPve = machine.etcPve();
+    }
 
     static ArrayNode nodes(ClusterConf conf) {
         ArrayNode nodes = ApiJson.MAPPER.createArrayNode();
@@ -53,11 +60,11 @@ final class ClusterViews {
         return json;
     }
 
-    static JsonNode joinInformation(String preferred) throws IOException {
-        if (!EtcPve.isInCluster()) {
+    JsonNode joinInformation(String preferred) throws IOException {
+        if (!etcPve.isInCluster()) {
             throw new Refusal(Refusal.Kind.NO_CLUSTER, "node is not in a cluster, no join info available!");
         }
-        ClusterConf conf = EtcPve.conf();
+        ClusterConf conf = etcPve.conf();
         ObjectNode json = ApiJson.object()
                 .put("preferred_node", conf.requiredNode(preferred).name())
                 .put("config_digest", Secrets.digest("SHA-1", conf.toBytes()))
@@ -71,19 +78,21 @@ final class ClusterViews {
                                     "pve_addr",
                                     members.path(name).has("ip")
                                             ? members.path(name).path("ip").asText()
-                                            : ThisMachine.addressOf(name)
+                                            : machine.addressOf(name)
                                                     .map(IpAddress::toString)
                                                     .orElse(null))
                             .put(
                                     "pve_fp",
-                                    Files.exists(Certificates.served(name)) ? Certificates.fingerprint(name) : null));
+                                    files.exists(new Certificates(machine).served(name))
+                                            ? new Certificates(machine).fingerprint(name)
+                                            : null));
         }
         return json;
     }
 
-    static JsonNode status() throws IOException {
+    JsonNode status() throws IOException {
         JsonNode members = members();
-        String own = ThisMachine.name();
+        String own = machine.name();
         ArrayNode status = ApiJson.MAPPER.createArrayNode();
         if (members.get("cluster") instanceof ObjectNode cluster) {
             status.add(cluster.put("type", "cluster").put("id", "cluster"));
@@ -96,7 +105,7 @@ final class ClusterViews {
             status.add(node(own, own)
                     .put("nodeid", 0)
                     .put("online", 1)
-                    .put("ip", ThisMachine.address().toString()));
+                    .put("ip", machine.address().toString()));
         }
         return status;
     }
@@ -110,28 +119,29 @@ final class ClusterViews {
                 .put("level", "");
     }
 
-    static ClusterResources resources() throws IOException {
+    ClusterResources resources() throws IOException {
         return new ClusterResources(generated(".members"), generated(".vmlist"), generated(".rrd"));
     }
 
-    static JsonNode log(int max) throws IOException {
+    JsonNode log(int max) throws IOException {
         return ClusterLogEntries.of(generated(".clusterlog"), max);
     }
 
-    private static String generated(String name) throws IOException {
-        EtcPve.requireMount();
-        return new String(Files.readAllBytes(EtcPve.ROOT.resolve(name)), UTF_8);
+    private String generated(String name) throws IOException {
+        etcPve.requireMount();
+        return new String(files.read(EtcPve.ROOT.resolve(name)), UTF_8);
     }
 
-    private static JsonNode members() throws IOException {
-        return ApiJson.MAPPER.readTree(Files.readAllBytes(EtcPve.ROOT.resolve(".members")));
+    private JsonNode members() throws IOException {
+        return ApiJson.MAPPER.readTree(files.read(EtcPve.ROOT.resolve(".members")));
     }
 
-    static JsonNode quorumDevice() throws IOException {
+    JsonNode quorumDevice() throws IOException {
         ObjectNode json = ApiJson.object();
-        if (Files.exists(QDEVICE)) {
+        if (files.exists(QDEVICE)) {
             Pattern.compile("(?m)^(Algorithm|Echo reply|Last poll call|Model|QNetd host|State|Tie-breaker):\\s*(.*)$")
-                    .matcher(new String(Programs.output(new byte[0], "corosync-qdevice-tool", "-s", "-v"), UTF_8))
+                    .matcher(new String(
+                            machine.programs().output(new byte[0], "corosync-qdevice-tool", "-s", "-v"), UTF_8))
                     .results()
                     .forEach(line -> json.put(line.group(1), line.group(2)));
         }

@@ -4,14 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
 
@@ -26,11 +25,13 @@ final class Tasks {
 
     private record Started(List<String> lines, CompletableFuture<String> end) {}
 
+    private final Machine machine;
     private final Operator log;
     private final LinkedHashMap<String, Started> tasks = new LinkedHashMap<>();
     private int count;
 
-    Tasks(Operator log) {
+    Tasks(Machine machine, Operator log) {
+        this.machine = machine;
         this.log = log;
     }
 
@@ -41,10 +42,10 @@ final class Tasks {
         }
         String upid = "UPID:%s:%08X:%08X:%08X:%s:%s:%s:"
                 .formatted(
-                        ThisMachine.name(),
-                        ProcessHandle.current().pid(),
+                        machine.name(),
+                        machine.threads().processId(),
                         ++count,
-                        Instant.now().getEpochSecond(),
+                        machine.time().instant().getEpochSecond(),
                         type,
                         id,
                         Tickets.ROOT);
@@ -57,7 +58,7 @@ final class Tasks {
             task.lines.addAll(line.lines().toList());
             log.tell(line);
         };
-        Thread.ofPlatform().name(type).start(() -> {
+        machine.threads().start(type, () -> {
             try {
                 work.run(operator);
                 operator.tell("TASK OK");

@@ -1,7 +1,6 @@
 package org.quorate.management.api;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,14 +12,14 @@ import org.quorate.management.change.DeviceShare;
 import org.quorate.management.change.ExpectedVotes;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.host.TreeLock;
 import org.quorate.management.join.JoinJournal;
 import org.quorate.management.join.Probation;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.SshKeys;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
 
 /** What has to happen when no command runs. One thread calls it every few seconds; it never waits for a command. */
 public final class Upkeep {
@@ -33,60 +32,77 @@ public final class Upkeep {
         void run() throws IOException;
     }
 
+    private final Machine machine;
+    private final EtcPve etcPve;
     private final Operator log;
     private final Map<String, String> complaints = new HashMap<>();
     private @Nullable Probation watched;
     private long watchedSinceNanos;
 
-    public Upkeep(Operator log) {
+    public Upkeep(Machine machine, Operator log) {
+        this.machine = machine;
+        this.etcPve = machine.etcPve();
         this.log = log;
     }
 
     public void run() {
-        attempt("ending a join", () -> ifFree(JoinJournal.isPending(), () -> JoinJournal.recover(log)));
-        if (!EtcPve.isMounted()) {
-            return;
-        }
+        attempt("ending a join", () -> ifFree(JoinJournal.isPending(machine), () -> JoinJournal.recover(machine, log)));
+        attempt("looking for " + EtcPve.ROOT, () -> {
+            if (etcPve.isMounted()) {
+                runOnMount();
+            }
+        });
+    }
+
+    private void runOnMount() {
         // until a join is finished the copy alone has the keys that root had
         attempt(
                 "copying ssh keys",
-                () -> ifFree(!JoinJournal.isPending() && SshKeys.wantedCopy() != null, SshKeys::keepCopy));
-        attempt("making certificates", () -> ifFree(lacksCertificate(), () -> new Certificates(log).update(false)));
+                () -> ifFree(
+                        !JoinJournal.isPending(machine) && new SshKeys(machine).wantedCopy() != null,
+                        new SshKeys(machine)::keepCopy));
+        attempt(
+                "making certificates",
+                () -> ifFree(lacksCertificate(), () -> new Certificates(machine).update(false, log)));
         attempt(
                 "giving locks back",
-                () -> ifFree(!TreeLock.noted().isEmpty() && EtcPve.isQuorate(), () -> TreeLock.giveBackAll(log)));
-        attempt("setting the QDevice up", () -> ifFree(DeviceShare.isBehind(), () -> DeviceShare.follow(log)));
-        attempt("raising expected votes", () -> ExpectedVotes.withdrawIfPossible(log));
+                () -> ifFree(
+                        !TreeLock.noted(machine).isEmpty() && etcPve.isQuorate(),
+                        () -> TreeLock.giveBackAll(machine, log)));
+        attempt(
+                "setting the QDevice up",
+                () -> ifFree(new DeviceShare(machine).isBehind(), () -> new DeviceShare(machine).follow(log)));
+        attempt("raising expected votes", () -> new ExpectedVotes(machine).withdrawIfPossible(log));
         attempt("removing a node whose join has stopped", this::watchProbation);
     }
 
     /** Not for an empty tree that is about to get the cluster's. */
-    private static boolean lacksCertificate() throws IOException {
-        return !ThisMachine.hasPveproxy()
-                && !Files.exists(Certificates.served(ThisMachine.name()))
-                && EtcPve.isQuorate()
-                && !EtcPve.isInCluster();
+    private boolean lacksCertificate() throws IOException {
+        return !machine.hasPveproxy()
+                && !machine.files().exists(new Certificates(machine).served(machine.name()))
+                && etcPve.isQuorate()
+                && !etcPve.isInCluster();
     }
 
     private void watchProbation() throws IOException {
-        Probation now = Probation.current().orElse(null);
-        if (now == null || !now.equals(watched) || !EtcPve.isQuorate() || now.isInRing()) {
+        Probation now = Probation.current(machine).orElse(null);
+        if (now == null || !now.equals(watched) || !etcPve.isQuorate() || now.isInRing(machine)) {
             watched = now;
-            watchedSinceNanos = System.nanoTime();
+            watchedSinceNanos = machine.time().nanoTime();
             return;
         }
-        ifFree(System.nanoTime() - watchedSinceNanos > PROBATION.toNanos(), () -> {
-            try (ConfChange change = ConfChange.begin(log)) {
-                if (Probation.current().equals(Optional.of(now)) && !now.isInRing()) {
+        ifFree(machine.time().nanoTime() - watchedSinceNanos > PROBATION.toNanos(), () -> {
+            try (ConfChange change = ConfChange.begin(machine, log)) {
+                if (Probation.current(machine).equals(Optional.of(now)) && !now.isInRing(machine)) {
                     log.warn("node '" + now.node() + "' has not come into the ring: its join is taken back");
-                    now.cancel(change, log);
+                    now.cancel(machine, change, log);
                 }
             }
         });
     }
 
-    private static void ifFree(boolean isDue, Chore chore) throws IOException {
-        try (ExclusiveLock lock = isDue ? MachineLock.takeIfFree() : null) {
+    private void ifFree(boolean isDue, Chore chore) throws IOException {
+        try (FileAccess.Lock lock = isDue ? MachineLock.takeIfFree(machine) : null) {
             if (lock != null) {
                 chore.run();
             }

@@ -1,11 +1,11 @@
 package org.quorate.management.change;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.quorate.config.ClusterConfiguration;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
@@ -14,14 +14,12 @@ import org.quorate.management.ValueFormat;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.Programs;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.SshKeys;
-import org.quorate.posix.file.DurableFile;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
 
 /** {@code pvecm create} (spec 70 §1.3). What can fail comes before corosync.conf is written, which makes the machine a cluster. */
 public final class Creation {
@@ -33,44 +31,51 @@ public final class Creation {
     private static final int TOKEN_COEFFICIENT_MS = 125;
     private static final int START_SECONDS = 60;
 
-    private Creation() {}
+    private final Machine machine;
+    private final FileAccess files;
+    private final EtcPve etcPve;
 
-    public static void requireNoCluster() throws Refusal {
-        if (EtcPve.isInCluster()) {
+    public Creation(Machine machine) {
+        this.machine = machine;
+        this.files = machine.files();
+        this.etcPve = machine.etcPve();
+    }
+
+    public void requireNoCluster() throws IOException {
+        if (etcPve.isInCluster()) {
             throw new Refusal("cluster config '" + EtcPve.COROSYNC_CONF + "' already exists");
         }
     }
 
-    public static void run(Given given, Operator operator) throws IOException {
-        try (ExclusiveLock _ = MachineLock.take(operator)) {
+    public void run(Given given, Operator operator) throws IOException {
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
             requireNoCluster();
-            if (Files.exists(ThisMachine.COROSYNC_CONF)) {
-                throw new Refusal(ThisMachine.COROSYNC_CONF + " is of a former cluster; 'pvecm leave' takes it away");
+            if (files.exists(StandardPaths.COROSYNC_CONF)) {
+                throw new Refusal(StandardPaths.COROSYNC_CONF + " is of a former cluster; 'pvecm leave' takes it away");
             }
-            List<String> errors = ThisMachine.addressErrors(given.addresses(), operator);
+            List<String> errors = machine.addressErrors(given.addresses(), operator);
             if (!errors.isEmpty()) {
                 throw new Refusal(String.join("\n", errors));
             }
-            ClusterConf conf =
-                    conf(given, ThisMachine.name(), ThisMachine.address().toString());
+            ClusterConf conf = conf(given, machine.name(), machine.address().toString());
             operator.advise(
                     "A cluster of two stops writing when either node is down. Plan for three: a small machine will do as a witness.");
-            SshKeys ssh = new SshKeys(operator);
-            ssh.permitRootLogin();
-            ssh.share("");
-            new Certificates(operator).update(false);
-            SshKeys.shareKnownHosts();
-            if (!Files.exists(ThisMachine.AUTHKEY)) {
-                makeKey(ThisMachine.AUTHKEY, operator);
+            SshKeys ssh = new SshKeys(machine);
+            ssh.permitRootLogin(operator);
+            ssh.share("", operator);
+            new Certificates(machine).update(false, operator);
+            new SshKeys(machine).shareKnownHosts();
+            if (!files.exists(StandardPaths.AUTHKEY)) {
+                makeKey(StandardPaths.AUTHKEY, operator);
             }
-            ClusterConfiguration _ = ThisMachine.configuration(conf);
+            ClusterConfiguration _ = machine.configuration(conf);
             operator.tell("Writing corosync config to " + EtcPve.COROSYNC_CONF);
-            EtcPve.write(EtcPve.COROSYNC_CONF, conf.toBytes());
+            etcPve.write(EtcPve.COROSYNC_CONF, conf.toBytes());
             // the file system copies it, too, but maybe after systemd has looked for it
-            DurableFile.replace(ThisMachine.COROSYNC_CONF, conf.toBytes(), "rw-r--r--");
+            files.replace(StandardPaths.COROSYNC_CONF, conf.toBytes(), "rw-r--r--");
             operator.tell("Restart corosync and cluster filesystem");
-            Programs.must("systemctl", "restart", "pve-cluster", "corosync");
-            EtcPve.awaitWritable(START_SECONDS);
+            machine.programs().must("systemctl", "restart", "pve-cluster", "corosync");
+            etcPve.awaitWritable(START_SECONDS);
         }
     }
 
@@ -85,14 +90,14 @@ public final class Creation {
     }
 
     /** {@code pvecm keygen}. */
-    public static void makeKey(Path file, Operator operator) throws IOException {
-        if (Files.exists(file)) {
+    public void makeKey(Path file, Operator operator) throws IOException {
+        if (files.exists(file)) {
             throw new Refusal("key file '" + file + "' already exists");
         }
         operator.tell("Corosync Cluster Engine Authentication key generator.\nGathering " + 8 * KEY_BYTES
                 + " bits for key from /dev/urandom.");
-        Files.createDirectories(file.toAbsolutePath().getParent());
-        DurableFile.replace(file, Secrets.random(KEY_BYTES), "r--------");
+        files.createParents(file);
+        files.replace(file, Secrets.random(machine.random(), KEY_BYTES), "r--------");
         operator.tell("Writing corosync key to " + file + '.');
     }
 }

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.quorate.client.VoteInfo;
+import org.quorate.host.Subprocess;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
@@ -15,12 +17,11 @@ import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
 import org.quorate.management.peer.SshPeer;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.Ring;
 import org.quorate.qdevice.daemons.certificates.NodeStore;
 import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 import org.quorate.qdevice.daemons.certificates.SshSetup;
@@ -39,19 +40,27 @@ public final class DeviceSetup {
 
     private static final int VOTE_SECONDS = 60;
 
+    private final Machine machine;
+    private final EtcPve etcPve;
+    private final Ring ring;
     private final Given given;
     private final Operator operator;
     private final ClusterConf conf;
+    private final DeviceShare share;
 
-    public DeviceSetup(Given given, Operator operator) throws IOException {
+    public DeviceSetup(Machine machine, Given given, Operator operator) throws IOException {
+        this.machine = machine;
+        this.share = new DeviceShare(machine);
+        this.etcPve = machine.etcPve();
+        this.ring = machine.ring();
         this.given = given;
         this.operator = operator;
-        conf = EtcPve.requireCluster();
+        conf = etcPve.requireCluster();
     }
 
     public void setUp() throws IOException {
         if (given.isOn("second")) {
-            if (!given.has("invite") || !DeviceShare.isInTree()) {
+            if (!given.has("invite") || !share.isInTree()) {
                 throw new Refusal("a second server needs --invite, and a first one that was set up with --invite");
             }
             if (conf.hasSecondServer()) {
@@ -66,7 +75,7 @@ public final class DeviceSetup {
             throw new Refusal("Clusters with an odd node count are not officially supported!");
         }
         requirePlainVotes();
-        try (ExclusiveLock _ = MachineLock.take(operator)) {
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
             if (given.has("invite")) {
                 byInvitation();
             } else {
@@ -93,30 +102,30 @@ public final class DeviceSetup {
     }
 
     private void byInvitation() throws IOException {
-        if (RingEngine.lacksQuorum()) {
+        if (ring.lacksQuorum()) {
             operator.advise("If the missing nodes are switched off, run 'pvecm expected "
-                    + RingEngine.members().size() + "' first.");
+                    + ring.members().size() + "' first.");
         }
-        EtcPve.requireQuorum();
+        etcPve.requireQuorum();
         QnetdInvitation invitation = invitation();
         boolean isSecond = given.isOn("second");
-        try (ConfChange change = ConfChange.begin(operator)) {
-            if (EtcPve.conf().version() != conf.version()) {
+        try (ConfChange change = ConfChange.begin(machine, operator)) {
+            if (etcPve.conf().version() != conf.version()) {
                 throw new Refusal("corosync.conf has been changed meanwhile; run the command again");
             }
             // on a copy first: what it refuses must not cost the invitation
             ConfChange.Edit edit = next -> next.addServer(
                     invitation.server().host(), invitation.server().port(), isSecond, "required");
-            edit.apply(EtcPve.conf());
+            edit.apply(etcPve.conf());
             operator.tell("getting the cluster's certificate from " + invitation.server());
-            DeviceShare.enrol(invitation, isSecond ? 1 : 0);
+            share.enrol(invitation, isSecond ? 1 : 0);
             operator.tell("adding the QDevice to the cluster's configuration");
             change.publish(edit);
-            DeviceShare.follow(operator);
+            share.follow(operator);
             // with nodes off, the quorum is gone until the vote counts, and the lock could not be given back
-            boolean _ = Waiting.upTo(VOTE_SECONDS, EtcPve::isQuorate);
+            boolean _ = machine.time().upTo(VOTE_SECONDS, etcPve::isQuorate);
         }
-        RingEngine.absent(conf)
+        ring.absent(conf)
                 .forEach(node ->
                         operator.tell("node '" + node.name() + "' is offline, and gets its part when it is back"));
     }
@@ -145,40 +154,53 @@ public final class DeviceSetup {
 
     private void bySsh(String address) throws IOException {
         List<Remote> nodes = onlineNodes("With --invite a node may be off.");
-        SshPeer _ = SshPeer.login(address);
+        SshPeer _ = SshPeer.login(machine, address);
         Path store = NodeStore.USUAL.store().directory();
         for (Remote node : nodes) {
-            if (node.has(store) && !given.isOn("force")) {
+            if (run(node, "if test -e " + store + "; then echo yes; fi").length > 0 && !given.isOn("force")) {
                 throw new Refusal("QDevice certificate store already initialised, set force to delete!");
             }
-            node.run("rm -rf " + store);
+            run(node, "rm -rf " + store);
         }
         SshSetup setup = new SshSetup(cluster(), Remote.at(address), nodes, operator::tell);
-        setup.run();
+        machine.deviceCertificates().distribute(setup);
         setup.heading("add QDevice to cluster configuration");
-        try (ConfChange change = ConfChange.begin(operator)) {
+        try (ConfChange change = ConfChange.begin(machine, operator)) {
             change.publish(next -> {
                 next.addServer(address, ServerSettings.PORT, false, "on");
-                DeviceShare.dropFromTree();
+                share.dropFromTree();
             });
         }
         for (Remote node : nodes) {
             setup.heading("start and enable corosync qdevice daemon on node '" + node.name() + "'...");
-            node.run("systemctl enable corosync-qdevice && systemctl restart corosync-qdevice");
+            run(node, "systemctl enable corosync-qdevice && systemctl restart corosync-qdevice");
         }
+    }
+
+    /** Runs a line in the shell of a node, and returns what it prints. */
+    private byte[] run(Remote node, String line) throws IOException {
+        Subprocess.Ending ending = machine.programs()
+                .run(
+                        new byte[0],
+                        Stream.concat(node.ssh().stream(), Stream.of(line)).toList());
+        if (ending.status() != 0) {
+            throw new IOException("command '" + line + "' on " + node.name() + " failed: exit code " + ending.status()
+                    + '\n' + ending.errors());
+        }
+        return ending.output();
     }
 
     /** Those that are online, this one first. */
     private List<Remote> onlineNodes(String otherWay) throws IOException {
-        List<ListedNode> absent = RingEngine.absent(conf);
+        List<ListedNode> absent = ring.absent(conf);
         if (!absent.isEmpty() && !given.isOn("others-are-off")) {
             operator.advise(otherWay);
             throw new Refusal(
                     "All nodes must be online! Node " + absent.getFirst().name() + " is offline, aborting.");
         }
-        List<Remote> nodes = new ArrayList<>(List.of(new Remote(ThisMachine.name(), List.of("sh", "-c"))));
+        List<Remote> nodes = new ArrayList<>(List.of(new Remote(machine.name(), List.of("sh", "-c"))));
         for (ListedNode node : conf.nodes()) {
-            if (!node.name().equals(ThisMachine.name()) && !absent.contains(node)) {
+            if (!node.name().equals(machine.name()) && !absent.contains(node)) {
                 nodes.add(new Remote(
                         node.name(),
                         List.of(
@@ -202,7 +224,7 @@ public final class DeviceSetup {
             return;
         }
         operator.begin("waiting for the QDevice's vote...");
-        boolean votes = Waiting.upTo(VOTE_SECONDS, () -> withoutVote().isEmpty());
+        boolean votes = machine.time().upTo(VOTE_SECONDS, () -> withoutVote().isEmpty());
         operator.tell(votes ? "OK" : "");
         if (!votes) {
             throw new Refusal(
@@ -211,10 +233,11 @@ public final class DeviceSetup {
         }
     }
 
-    private static List<Integer> withoutVote() throws Refusal {
-        return RingEngine.ask(cluster -> cluster.quorum().nodes().stream()
-                .filter(id -> !cluster.votes().of(id).flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE))
-                .toList());
+    private List<Integer> withoutVote() throws Refusal {
+        return ring.memberVotes().stream()
+                .filter(node -> !node.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE))
+                .map(VoteInfo::nodeId)
+                .toList();
     }
 
     public void remove() throws IOException {
@@ -223,37 +246,33 @@ public final class DeviceSetup {
         }
         List<Remote> nodes =
                 onlineNodes("If you have seen that the missing nodes are switched off, give --others-are-off.");
-        boolean isShared = DeviceShare.isInTree();
-        try (ExclusiveLock _ = MachineLock.take(operator)) {
+        boolean isShared = share.isInTree();
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
             if (given.isOn("others-are-off")) {
                 standInForDevice();
             }
-            try (ConfChange change = ConfChange.begin(operator)) {
+            try (ConfChange change = ConfChange.begin(machine, operator)) {
                 change.publish(ClusterConf::removeQuorumDevice);
                 if (2 * nodes.size() <= conf.nodes().size()) {
-                    boolean _ = Waiting.upTo(
-                            VOTE_SECONDS,
-                            () -> RingEngine.ask(cluster -> !cluster.quorum().quorate()));
-                    ExpectedVotes.set(nodes.size(), true, operator);
+                    boolean _ = machine.time().upTo(VOTE_SECONDS, () -> !ring.isQuorate());
+                    new ExpectedVotes(machine).set(nodes.size(), true, operator);
                 }
-                EtcPve.awaitWritable(VOTE_SECONDS);
-                DeviceShare.dropFromTree();
+                etcPve.awaitWritable(VOTE_SECONDS);
+                share.dropFromTree();
             }
             for (Remote node : isShared ? nodes.subList(0, 1) : nodes) {
-                node.run("systemctl disable --now corosync-qdevice && rm -rf " + DeviceShare.HOME);
+                run(node, "systemctl disable --now corosync-qdevice && rm -rf " + DeviceShare.HOME);
             }
         }
         operator.tell("\nRemoved Qdevice.");
     }
 
     /** A device's votes stay expected when it does not cast them. This node takes what is missing, until the next version of the file. */
-    private static void standInForDevice() throws IOException {
-        RingEngine.tell(cluster -> {
-            VoteInfo own = cluster.votes().local();
-            if (own.totalVotes() < own.quorum()) {
-                cluster.votes().set(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
-            }
-        });
-        EtcPve.awaitWritable(VOTE_SECONDS);
+    private void standInForDevice() throws IOException {
+        VoteInfo own = ring.votes();
+        if (own.totalVotes() < own.quorum()) {
+            ring.setVotes(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
+        }
+        etcPve.awaitWritable(VOTE_SECONDS);
     }
 }

@@ -8,15 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.client.PeerLinks;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
+import org.quorate.management.host.Machine;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.Fellows;
+import org.quorate.management.spi.Ring;
 
 /** Asks all nodes whether they run with a corosync.conf, and whether its links work. */
 public final class EveryNode {
@@ -24,25 +22,26 @@ public final class EveryNode {
 
     private static final int PATIENCE_SECONDS = 20;
 
-    private EveryNode() {}
+    private final Machine machine;
+    private final Ring ring;
+
+    public EveryNode(Machine machine) {
+        this.machine = machine;
+        this.ring = machine.ring();
+    }
 
     /** This node's answer: the version that its engine has, and by link the nodes that it is connected to. */
-    public static JsonNode answer() throws IOException {
-        ObjectNode answer = ApiJson.object().put("config_version", RingEngine.version());
-        RingEngine.tell(cluster -> {
-            for (int id : cluster.quorum().nodes()) {
-                cluster.administration().links(id).links().stream()
-                        .filter(PeerLinks.Link::connected)
-                        .forEach(link -> answer.withObjectProperty("link" + link.number())
-                                .put(Integer.toUnsignedString(id), true));
-            }
-        });
+    public JsonNode answer() throws IOException {
+        ObjectNode answer = ApiJson.object().put("config_version", ring.version());
+        ring.connectedLinks()
+                .forEach((id, links) -> links.forEach(
+                        link -> answer.withObjectProperty("link" + link).put(Integer.toUnsignedString(id), true)));
         return answer;
     }
 
     /** That all are there to take part in a change. */
-    static void requireOnline(ClusterConf conf) throws IOException {
-        List<ListedNode> absent = RingEngine.absent(conf);
+    void requireOnline(ClusterConf conf) throws IOException {
+        List<ListedNode> absent = ring.absent(conf);
         if (!absent.isEmpty()) {
             throw new Refusal(
                     "All nodes must be online! " + ListedNode.names(absent) + " would not find the others again.");
@@ -51,9 +50,9 @@ public final class EveryNode {
     }
 
     /** Waits until all run with this version, and each reaches each other on one of the links, if any are named. */
-    static void require(ClusterConf conf, Set<Integer> links) throws IOException {
+    void require(ClusterConf conf, Set<Integer> links) throws IOException {
         List<String> lacks = new ArrayList<>();
-        boolean isMet = Waiting.upTo(PATIENCE_SECONDS, () -> {
+        boolean isMet = machine.time().upTo(PATIENCE_SECONDS, () -> {
             lacks.clear();
             for (ListedNode node : conf.nodes()) {
                 addLacks(node, conf, links, lacks);
@@ -65,12 +64,12 @@ public final class EveryNode {
         }
     }
 
-    private static void addLacks(ListedNode node, ClusterConf conf, Set<Integer> links, List<String> lacks) {
+    private void addLacks(ListedNode node, ClusterConf conf, Set<Integer> links, List<String> lacks) {
         JsonNode answer;
         try {
-            answer = node.name().equals(ThisMachine.name())
+            answer = node.name().equals(machine.name())
                     ? answer()
-                    : Fellows.call(node, Fellows.QUESTION_SECONDS, "GET", PATH, Map.of());
+                    : new Fellows(machine).call(node, Fellows.QUESTION_SECONDS, "GET", PATH, Map.of());
         } catch (IOException e) {
             lacks.add(node.name() + " cannot be asked: " + Refusal.of(e).text());
             return;

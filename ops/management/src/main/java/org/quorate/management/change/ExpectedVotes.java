@@ -1,29 +1,38 @@
 package org.quorate.management.change;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.quorate.client.VoteInfo;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.Ring;
 
 /** {@code pvecm expected} (docs/operating/differences.md 27). */
 public final class ExpectedVotes {
     /** There while fewer votes are expected than the nodes have; holds the votes that were present. */
-    private static final Path LOWERED = ThisMachine.RUN.resolve("expected-votes-lowered");
+    private static final Path LOWERED = StandardPaths.PMXCFS_RUN.resolve("expected-votes-lowered");
 
     private static final int WRITABLE_SECONDS = 30;
 
-    private ExpectedVotes() {}
+    private final FileAccess files;
+    private final EtcPve etcPve;
+    private final Ring ring;
+
+    public ExpectedVotes(Machine machine) {
+
+        this.files = machine.files();
+        this.etcPve = machine.etcPve();
+        this.ring = machine.ring();
+    }
 
     /**
      * What a number of expected votes would mean now.
@@ -34,12 +43,12 @@ public final class ExpectedVotes {
     public record Outlook(int present, int all, int quorum, List<ListedNode> absent, String danger) {}
 
     /** Refuses a number that would give no quorum. */
-    public static Outlook outlook(int expected) throws IOException {
-        ClusterConf conf = EtcPve.requireCluster();
-        VoteInfo votes = RingEngine.ask(cluster -> cluster.votes().local());
+    public Outlook outlook(int expected) throws IOException {
+        ClusterConf conf = etcPve.requireCluster();
+        VoteInfo votes = ring.votes();
         int present = votes.totalVotes();
         // the engine never expects less than the members and the device have, whether that votes or not
-        List<ListedNode> absent = RingEngine.notCounted(conf);
+        List<ListedNode> absent = ring.notCounted(conf);
         int all = conf.votes() + votes.deviceVotes();
         int quorum = Math.max(
                                 expected,
@@ -69,7 +78,7 @@ public final class ExpectedVotes {
         return new Outlook(present, all, quorum, absent, danger);
     }
 
-    public static void set(int expected, boolean othersAreOff, Operator operator) throws IOException {
+    public void set(int expected, boolean othersAreOff, Operator operator) throws IOException {
         Outlook outlook = outlook(expected);
         if (!outlook.danger.isEmpty()
                 && !othersAreOff
@@ -79,10 +88,10 @@ public final class ExpectedVotes {
         }
         boolean isLowered = expected < outlook.all;
         if (isLowered) {
-            Files.writeString(LOWERED, Integer.toString(outlook.present));
+            files.write(LOWERED, Integer.toString(outlook.present));
         }
-        RingEngine.tell(cluster -> cluster.votes().setExpected(expected));
-        EtcPve.awaitWritable(WRITABLE_SECONDS);
+        ring.setExpectedVotes(expected);
+        etcPve.awaitWritable(WRITABLE_SECONDS);
         operator.tell("Quorum needs " + outlook.quorum + " of " + expected + " votes now, and " + EtcPve.ROOT
                 + " can be written.");
         if (isLowered) {
@@ -104,20 +113,20 @@ public final class ExpectedVotes {
     }
 
     /** By itself the engine raises the number only to the votes present, which the nodes that are still away could outvote. */
-    public static void withdrawIfPossible(Operator operator) throws IOException {
-        if (!Files.exists(LOWERED) || !RingEngine.isRunning()) {
+    public void withdrawIfPossible(Operator operator) throws IOException {
+        if (!files.exists(LOWERED) || !ring.isRunning()) {
             return;
         }
-        VoteInfo votes = RingEngine.ask(cluster -> cluster.votes().local());
-        int all = EtcPve.conf().votes() + votes.deviceVotes();
+        VoteInfo votes = ring.votes();
+        int all = etcPve.conf().votes() + votes.deviceVotes();
         boolean isAnyBack =
-                votes.totalVotes() >= all || !FileTrees.text(LOWERED).equals(Integer.toString(votes.totalVotes()));
+                votes.totalVotes() >= all || !files.text(LOWERED).equals(Integer.toString(votes.totalVotes()));
         if (isAnyBack && 2 * votes.totalVotes() > all) {
             if (votes.expectedVotes() < all) {
-                RingEngine.tell(cluster -> cluster.votes().setExpected(all));
+                ring.setExpectedVotes(all);
                 operator.tell("most votes are back: all " + all + " are expected again");
             }
-            Files.deleteIfExists(LOWERED);
+            files.deleteIfExists(LOWERED);
         }
     }
 }

@@ -1,22 +1,20 @@
 package org.quorate.management.change;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
 import org.quorate.management.host.FormerState;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.join.CatchUp;
 import org.quorate.management.join.JoinJournal;
 import org.quorate.management.join.Probation;
@@ -25,15 +23,27 @@ import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.NodeFiles;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.peer.Fellows;
-import org.quorate.management.peer.HttpsPeer;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.Peer;
 
 /** {@code pvecm leave}: in one command what spec 70 §7.5 does by hand. The node gets a new tree with what was its own or everybody's. */
 public final class Leaving {
-    private Leaving() {}
+    private final Machine machine;
+    private final FileAccess files;
+    private final EtcPve etcPve;
+    private final FormerState formerState;
 
-    public static void run(boolean isConfirmed, Operator operator) throws IOException {
-        if (!EtcPve.isInCluster() && !Files.exists(ThisMachine.AUTHKEY) && !Files.exists(ThisMachine.COROSYNC_CONF)) {
+    public Leaving(Machine machine) {
+        this.machine = machine;
+        this.formerState = new FormerState(machine);
+        this.files = machine.files();
+        this.etcPve = machine.etcPve();
+    }
+
+    public void run(boolean isConfirmed, Operator operator) throws IOException {
+        if (!etcPve.isInCluster()
+                && !files.exists(StandardPaths.AUTHKEY)
+                && !files.exists(StandardPaths.COROSYNC_CONF)) {
             operator.tell("this node is in no cluster");
             return;
         }
@@ -42,33 +52,34 @@ public final class Leaving {
                         "This node will be on its own. It must not go on using storage that the cluster uses.\nLeave the cluster (yes/no)? ")) {
             throw new Refusal("nothing was changed; answer 'yes', or give --yes");
         }
-        try (ExclusiveLock _ = MachineLock.take(operator)) {
-            if (JoinJournal.abandon(operator)) {
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
+            if (JoinJournal.abandon(machine, operator)) {
                 return;
             }
-            String name = ThisMachine.name();
-            ClusterConf conf = EtcPve.conf();
+            String name = machine.name();
+            ClusterConf conf = etcPve.conf();
             // before the cluster archives this node's directory
             Map<Path, byte[]> kept = keptFiles(name);
-            boolean isRemoved =
-                    CatchUp.removal().isPresent() || conf.nodes().size() <= 1 || askForRemoval(conf, name, operator);
+            boolean isRemoved = new CatchUp(machine).removal().isPresent()
+                    || conf.nodes().size() <= 1
+                    || askForRemoval(conf, name, operator);
             // guests may have come and gone meanwhile, and none must be on both sides
             kept.keySet().removeIf(EtcPve::isGuest);
             kept.putAll(keptFiles(name));
-            SshKeys.unshareKnownHosts();
-            DeviceShare.switchOff();
+            new SshKeys(machine).unshareKnownHosts();
+            new DeviceShare(machine).switchOff();
             beginAnew(kept, conf, operator);
-            CatchUp.forgetRemoval();
+            new CatchUp(machine).forgetRemoval();
             operator.tell("node '" + name + "' is on its own"
                     + (isRemoved ? "" : "; if the cluster still lists it, run 'pvecm delnode " + name + "' there"));
         }
     }
 
-    private static boolean askForRemoval(ClusterConf conf, String name, Operator operator) throws IOException {
-        if (!EtcPve.isQuorate() || !RingEngine.isRunning()) {
+    private boolean askForRemoval(ClusterConf conf, String name, Operator operator) throws IOException {
+        if (!etcPve.isQuorate() || !machine.ring().isRunning()) {
             return false;
         }
-        List<ListedNode> absent = RingEngine.absent(conf);
+        List<ListedNode> absent = machine.ring().absent(conf);
         ListedNode other = conf.nodes().stream()
                 .filter(node -> !absent.contains(node) && !node.name().equals(name))
                 .findFirst()
@@ -76,7 +87,8 @@ public final class Leaving {
         if (other != null) {
             operator.tell("asking node '" + other.name() + "' to remove this node");
             try {
-                Fellows.call(other, HttpsPeer.CHANGE_SECONDS, "DELETE", "/cluster/config/nodes/" + name, Map.of());
+                new Fellows(machine)
+                        .call(other, Peer.CHANGE_SECONDS, "DELETE", "/cluster/config/nodes/" + name, Map.of());
             } catch (IOException e) {
                 throw new Refusal(Refusal.of(e).text() + "\nRun 'pvecm delnode " + name
                         + "' on another node, then this command again.");
@@ -85,28 +97,28 @@ public final class Leaving {
         return other != null;
     }
 
-    private static void beginAnew(Map<Path, byte[]> kept, ClusterConf former, Operator operator) throws IOException {
+    private void beginAnew(Map<Path, byte[]> kept, ClusterConf former, Operator operator) throws IOException {
         try {
-            FormerState.setAside(operator);
-            FormerState.startServices();
+            formerState.setAside(operator);
+            formerState.startServices();
             for (var file : kept.entrySet()) {
-                EtcPve.write(file.getKey(), file.getValue());
+                etcPve.write(file.getKey(), file.getValue());
             }
             for (ListedNode node : former.nodes()) {
-                if (!node.name().equals(ThisMachine.name())) {
-                    new SshKeys(operator).forget(node);
+                if (!node.name().equals(machine.name())) {
+                    new SshKeys(machine).forget(node, operator);
                 }
             }
-            NodeFiles.update(true, "", operator);
+            new NodeFiles(machine).update(true, "", operator);
         } catch (IOException | RuntimeException e) {
-            boolean _ = Thread.interrupted();
-            FormerState.restore();
+            machine.threads().clearInterrupt();
+            formerState.restore();
             throw e;
         }
-        FormerState.discard();
+        formerState.discard();
     }
 
-    private static Map<Path, byte[]> keptFiles(String name) throws IOException {
+    private Map<Path, byte[]> keptFiles(String name) throws IOException {
         List<Path> dropped = new ArrayList<>(Certificates.OF_THE_CLUSTER);
         Path own = EtcPve.NODES.resolve(name);
         dropped.addAll(List.of(
@@ -118,7 +130,7 @@ public final class Leaving {
                 EtcPve.ROOT.resolve("ha"),
                 own.resolve("pve-ssl.key")));
         Map<Path, byte[]> kept = new TreeMap<>();
-        for (Path file : FileTrees.files(EtcPve.ROOT)) {
+        for (Path file : files.filesBelow(EtcPve.ROOT)) {
             boolean isGeneratedOrConf = EtcPve.ROOT
                     .relativize(file)
                     .toString()
@@ -126,10 +138,10 @@ public final class Leaving {
             if (!isGeneratedOrConf
                     && dropped.stream().noneMatch(file::startsWith)
                     && (file.startsWith(own) || !file.startsWith(EtcPve.NODES))) {
-                kept.put(file, Files.readAllBytes(file));
+                kept.put(file, files.read(file));
             }
         }
-        EtcPve.requireMount();
+        etcPve.requireMount();
         return kept;
     }
 }

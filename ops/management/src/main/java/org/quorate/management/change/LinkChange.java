@@ -19,7 +19,7 @@ import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.conf.NodeAddition;
 import org.quorate.management.host.ConfChange;
-import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
 
 /**
@@ -30,23 +30,25 @@ public final class LinkChange implements AutoCloseable {
     public static final Signature PARAMETERS =
             Signature.NONE.required("link", ValueFormat.integer(0, LinkParameters.MAX_LINKS - 1));
 
+    private final Machine machine;
     private final ConfChange change;
     private final Operator operator;
 
     /** For who has the {@link MachineLock}. */
-    public LinkChange(Operator operator) throws IOException {
-        ClusterConf _ = requirePossible();
+    public LinkChange(Machine machine, Operator operator) throws IOException {
+        this.machine = machine;
+        ClusterConf _ = requirePossible(machine);
         this.operator = operator;
-        this.change = ConfChange.begin(operator);
+        this.change = ConfChange.begin(machine, operator);
     }
 
     /** The cluster's configuration, if its links can be changed now. */
-    public static ClusterConf requirePossible() throws IOException {
-        ClusterConf conf = EtcPve.requireCluster();
+    public static ClusterConf requirePossible(Machine machine) throws IOException {
+        ClusterConf conf = machine.etcPve().requireCluster();
         if (!conf.totem("transport", "knet").equals("knet")) {
             throw new Refusal("only the transport knet can change its links while it runs");
         }
-        EveryNode.requireOnline(conf);
+        new EveryNode(machine).requireOnline(conf);
         return conf;
     }
 
@@ -66,7 +68,7 @@ public final class LinkChange implements AutoCloseable {
 
     /** @param addresses of every node, by its name */
     public void add(int link, Map<String, String> addresses) throws IOException {
-        requireNew(EtcPve.conf(), link, addresses);
+        requireNew(machine.etcPve().conf(), link, addresses);
         add(link, addresses, Map.of());
     }
 
@@ -87,9 +89,9 @@ public final class LinkChange implements AutoCloseable {
         operator.tell("adding link " + link + ": " + addresses);
         ClusterConf next = change.publish(conf -> conf.addLink(link, addresses, options));
         try {
-            EveryNode.require(next, Set.of(link));
+            new EveryNode(machine).require(next, Set.of(link));
         } catch (IOException e) {
-            boolean _ = Thread.interrupted();
+            machine.threads().clearInterrupt();
             change.publish(conf -> conf.removeLink(link));
             throw new Refusal(
                     Refusal.of(e).text() + "\nLink " + link + " is taken away again. Check the addresses, and UDP port "
@@ -111,10 +113,10 @@ public final class LinkChange implements AutoCloseable {
     }
 
     public void remove(int link) throws IOException {
-        SortedSet<Integer> others = remaining(EtcPve.conf(), link);
-        EveryNode.require(EtcPve.conf(), others);
+        SortedSet<Integer> others = remaining(machine.etcPve().conf(), link);
+        new EveryNode(machine).require(machine.etcPve().conf(), others);
         operator.tell("removing link " + link);
-        EveryNode.require(change.publish(conf -> conf.removeLink(link)), others);
+        new EveryNode(machine).require(change.publish(conf -> conf.removeLink(link)), others);
     }
 
     /** The link that would carry the ring during a {@link #move}; refuses one that cannot be made. */
@@ -133,7 +135,7 @@ public final class LinkChange implements AutoCloseable {
 
     /** A spare link with the new addresses carries the ring meanwhile, and proves them first. */
     public void move(int link, Map<String, String> changed) throws IOException {
-        ClusterConf conf = EtcPve.conf();
+        ClusterConf conf = machine.etcPve().conf();
         int spare = spareFor(conf, link, changed);
         Map<String, String> addresses = new TreeMap<>();
         conf.nodes().forEach(node -> addresses.put(node.name(), node.addresses().getOrDefault(link, "")));

@@ -1,9 +1,7 @@
 package org.quorate.management.change;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
@@ -11,96 +9,101 @@ import org.quorate.management.ValueFormat;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.conf.NodeAddition;
-import org.quorate.management.host.ClusterNotice;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
 import org.quorate.management.join.Probation;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.SshKeys;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.Ring;
 
 /** {@code pvecm delnode} (spec 70 §1.7; docs/operating/differences.md 26). The node's entry goes last, so one that was broken off can be run again. */
 public final class Removal {
     private static final int RING_SECONDS = 60;
 
-    private Removal() {}
+    private final Machine machine;
+    private final FileAccess files;
+    private final EtcPve etcPve;
+    private final Ring ring;
+
+    public Removal(Machine machine) {
+        this.machine = machine;
+        this.files = machine.files();
+        this.etcPve = machine.etcPve();
+        this.ring = machine.ring();
+    }
 
     /** @param name of the node, or of one of its addresses */
-    public static void run(String name, Operator operator) throws IOException {
-        if (name.equals(ThisMachine.name()) || find(name).name().equals(ThisMachine.name())) {
+    public void run(String name, Operator operator) throws IOException {
+        if (name.equals(machine.name()) || find(name).name().equals(machine.name())) {
             throw new Refusal("Cannot delete myself from cluster!");
         }
-        if (EtcPve.conf().hasQuorumDevice() && !operator.wantsClassic()) {
+        if (etcPve.conf().hasQuorumDevice() && !operator.wantsClassic()) {
             throw new Refusal(
                     "the cluster has a QDevice, which counts on the number of nodes; first run 'pvecm qdevice remove'");
         }
-        if (RingEngine.lacksQuorum()) {
+        if (ring.lacksQuorum()) {
             operator.advise("If the missing nodes are switched off, run 'pvecm expected "
-                    + Math.max(
-                            1, RingEngine.ask(cluster -> cluster.votes().local().totalVotes()))
+                    + Math.max(1, ring.votes().totalVotes())
                     + "', then this command again.");
         }
-        try (ExclusiveLock _ = MachineLock.take(operator);
-                ConfChange change = ConfChange.begin(operator)) {
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator);
+                ConfChange change = ConfChange.begin(machine, operator)) {
             ListedNode node = find(name);
-            ClusterNotice.log("deleting node " + node.name() + " from cluster", operator);
+            machine.logToCluster("deleting node " + node.name() + " from cluster", operator);
             evict(node, change, operator);
             if (!operator.wantsClassic()) {
-                new SshKeys(operator).forget(node);
-                new Certificates(operator).replaceTicketKey();
+                new SshKeys(machine).forget(node, operator);
+                new Certificates(machine).replaceTicketKey(operator);
                 archive(node.name(), operator);
             }
-            if (Probation.current()
+            if (Probation.current(machine)
                     .filter(probation -> probation.node().equals(node.name()))
                     .isPresent()) {
-                Files.delete(Probation.FILE);
+                files.delete(Probation.FILE);
             }
             NodeAddition.frailty(change.publish(conf -> conf.remove(node.name())))
                     .ifPresent(frailty -> operator.advise("note: " + frailty));
         }
     }
 
-    private static ListedNode find(String name) throws IOException {
-        ClusterConf conf = EtcPve.conf();
+    private ListedNode find(String name) throws IOException {
+        ClusterConf conf = etcPve.conf();
+        Refusal.Kind kind = etcPve.isInCluster() ? Refusal.Kind.FAILED : Refusal.Kind.NO_CLUSTER;
         return conf.node(name)
                 .or(() -> conf.nodes().stream()
                         .filter(node -> node.addresses().containsValue(name))
                         .findFirst())
-                .orElseThrow(() -> new Refusal(
-                        EtcPve.isInCluster() ? Refusal.Kind.FAILED : Refusal.Kind.NO_CLUSTER,
-                        "Node/IP: " + name + " is not a known host of the cluster."));
+                .orElseThrow(() -> new Refusal(kind, "Node/IP: " + name + " is not a known host of the cluster."));
     }
 
-    private static void evict(ListedNode node, ConfChange change, Operator operator) throws IOException {
-        boolean isRunning = RingEngine.members().contains(node.id());
+    private void evict(ListedNode node, ConfChange change, Operator operator) throws IOException {
+        boolean isRunning = ring.members().contains(node.id());
         if (isRunning && node.votes() > 0) {
             requireQuorumWithout(node);
             // so the rest does not miss its vote, and it can never be quorate with the file that it keeps
             operator.advise("taking the votes of node '" + node.name() + "'");
             change.publish(conf -> conf.put(node.withVotes(0)));
-            EtcPve.awaitWritable(RING_SECONDS);
+            etcPve.awaitWritable(RING_SECONDS);
         }
         operator.tell("Killing node " + Integer.toUnsignedString(node.id()));
         if (isRunning) {
-            RingEngine.tell(cluster ->
-                    cluster.administration().kill(node.id(), "removed by pvecm delnode; run 'pvecm leave' here"));
-            if (!Waiting.upTo(RING_SECONDS, () -> !RingEngine.members().contains(node.id()))) {
+            ring.kill(node.id(), "removed by pvecm delnode; run 'pvecm leave' here");
+            if (!machine.time().upTo(RING_SECONDS, () -> !ring.members().contains(node.id()))) {
                 throw new Refusal(
                         "node '" + node.name() + "' is still in the ring; switch it off, and run this command again");
             }
-            EtcPve.awaitWritable(RING_SECONDS);
+            etcPve.awaitWritable(RING_SECONDS);
         } else if (operator.wantsClassic()) {
             operator.warn("Could not kill node (error = CS_ERR_NOT_EXIST)");
         }
     }
 
-    private static void requireQuorumWithout(ListedNode node) throws IOException {
-        ClusterConf conf = EtcPve.conf();
-        List<ListedNode> absent = RingEngine.absent(conf);
+    private void requireQuorumWithout(ListedNode node) throws IOException {
+        ClusterConf conf = etcPve.conf();
+        List<ListedNode> absent = ring.absent(conf);
         if (2 * absent.stream().mapToInt(ListedNode::votes).sum() >= conf.votes() - node.votes()) {
             throw new Refusal("without '" + node.name()
                     + "' the running nodes would have no quorum; first start or remove " + ListedNode.names(absent));
@@ -108,19 +111,19 @@ public final class Removal {
     }
 
     /** Not while it has guests: their ids would be free, though their disks are there. */
-    private static void archive(String name, Operator operator) throws IOException {
+    private void archive(String name, Operator operator) throws IOException {
         Path directory = EtcPve.NODES.resolve(name);
-        if (ValueFormat.NODE.objection("node", name) != null || !Files.isDirectory(directory)) {
+        if (ValueFormat.NODE.objection("node", name) != null || !files.isDirectory(directory)) {
             return;
         }
         for (String file : List.of("pve-ssl.key", "pve-ssl.pem", "ssh_known_hosts")) {
-            Files.deleteIfExists(directory.resolve(file));
+            files.deleteIfExists(directory.resolve(file));
         }
-        if (EtcPve.guests(directory).isEmpty()) {
+        if (etcPve.guests(directory).isEmpty()) {
             Path archive = EtcPve.PRIVATE
                     .resolve("removed-nodes")
-                    .resolve(name + '-' + Instant.now().getEpochSecond());
-            EtcPve.moveAll(directory, archive);
+                    .resolve(name + '-' + machine.time().instant().getEpochSecond());
+            etcPve.moveAll(directory, archive);
             operator.tell("moved " + directory + " to " + archive);
         } else {
             operator.warn(directory

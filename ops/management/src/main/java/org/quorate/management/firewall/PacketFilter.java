@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.Programs;
+import org.quorate.management.linux.LinuxMachine;
 
 /** One of this machine's packet filters, by its own programs. */
 public record PacketFilter(Dialect dialect) {
@@ -45,7 +45,8 @@ public record PacketFilter(Dialect dialect) {
         }
         List<String> listings = new ArrayList<>();
         for (List<String> command : dialect.listings()) {
-            listings.add(new String(Programs.output(new byte[0], command.toArray(String[]::new)), UTF_8));
+            listings.add(new String(
+                    LinuxMachine.INSTANCE.programs().output(new byte[0], command.toArray(String[]::new)), UTF_8));
         }
         return dialect.read(listings);
     }
@@ -55,6 +56,8 @@ public record PacketFilter(Dialect dialect) {
     }
 
     void run(String script) throws IOException {
-        byte[] _ = Programs.output(script.getBytes(UTF_8), dialect.interpreter().toArray(String[]::new));
+        byte[] _ = LinuxMachine.INSTANCE
+                .programs()
+                .output(script.getBytes(UTF_8), dialect.interpreter().toArray(String[]::new));
     }
 }

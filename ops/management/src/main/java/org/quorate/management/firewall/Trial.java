@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.host.Subprocess;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.FileTrees;
-import org.quorate.management.host.Waiting;
+import org.quorate.management.linux.LinuxMachine;
 import org.quorate.posix.file.ExclusiveLock;
 
 /**
@@ -157,7 +156,7 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
     private boolean startSwitch(List<String> wrapper, int seconds) throws IOException {
         // From a file: systemd-run would put its own values in the place of the variables of a command line.
         Path script = DIRECTORY.resolve("switch");
-        FileTrees.replace(script, SWITCH, "rw-------");
+        LinuxMachine.INSTANCE.files().replace(script, SWITCH, "rw-------");
         List<String> words = Stream.of(
                         List.of("setsid"),
                         wrapper,
@@ -187,7 +186,7 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
                 DIRECTORY, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         ExclusiveLock lock = ExclusiveLock.open(LOCK);
         try {
-            if (!Waiting.upTo(LOCK_SECONDS, () -> lock.tryLock() == 0)) {
+            if (!LinuxMachine.INSTANCE.time().upTo(LOCK_SECONDS, () -> lock.tryLock() == 0)) {
                 throw new Refusal("another 'quorate firewall' has held " + LOCK + " for " + LOCK_SECONDS + " s");
             }
             return lock;

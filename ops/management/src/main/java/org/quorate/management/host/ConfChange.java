@@ -16,15 +16,17 @@ public final class ConfChange implements AutoCloseable {
         void apply(ClusterConf conf) throws IOException;
     }
 
+    private final Machine machine;
     private final TreeLock lock;
 
-    private ConfChange(TreeLock lock) {
+    private ConfChange(Machine machine, TreeLock lock) {
+        this.machine = machine;
         this.lock = lock;
     }
 
-    public static ConfChange begin(Operator operator) throws IOException {
-        EtcPve.requireQuorum();
-        return new ConfChange(TreeLock.take("file-corosync_conf", operator));
+    public static ConfChange begin(Machine machine, Operator operator) throws IOException {
+        machine.etcPve().requireQuorum();
+        return new ConfChange(machine, TreeLock.take(machine, "file-corosync_conf", operator));
     }
 
     /**
@@ -34,13 +36,13 @@ public final class ConfChange implements AutoCloseable {
      */
     public ClusterConf publish(Edit edit) throws IOException {
         lock.renew();
-        ClusterConf before = EtcPve.requireCluster();
-        ClusterConf next = EtcPve.requireCluster();
+        ClusterConf before = machine.etcPve().requireCluster();
+        ClusterConf next = machine.etcPve().requireCluster();
         edit.apply(next);
         next.setVersion(before.version() + 1);
-        ClusterConfiguration _ = ThisMachine.configuration(next);
+        ClusterConfiguration _ = machine.configuration(next);
         write(next);
-        if (!Waiting.upTo(RELOAD_SECONDS, () -> RingEngine.version() >= next.version())) {
+        if (!machine.time().upTo(RELOAD_SECONDS, () -> machine.ring().version() >= next.version())) {
             before.setVersion(next.version() + 1);
             write(before);
             throw new Refusal("the nodes did not take version " + next.version()
@@ -51,8 +53,8 @@ public final class ConfChange implements AutoCloseable {
     }
 
     /** Not by way of corosync.conf.new, where an operator may have a draft. */
-    private static void write(ClusterConf conf) throws IOException {
-        EtcPve.write(EtcPve.COROSYNC_CONF, conf.toBytes());
+    private void write(ClusterConf conf) throws IOException {
+        machine.etcPve().write(EtcPve.COROSYNC_CONF, conf.toBytes());
     }
 
     @Override

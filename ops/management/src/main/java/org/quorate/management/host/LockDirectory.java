@@ -1,11 +1,10 @@
 package org.quorate.management.host;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 
-/** The calls on one directory below {@code priv/lock} (spec 60 §2.6). They fail with the exceptions of {@link Files}. */
+/** The calls on one directory below {@code priv/lock} (spec 60 §2.6). They fail with the exceptions of {@link FileAccess}. */
 interface LockDirectory {
     boolean isQuorate() throws IOException;
 
@@ -19,31 +18,31 @@ interface LockDirectory {
     void delete() throws IOException;
 
     /** The directory in this machine's {@code /etc/pve}. */
-    record Mounted(Path path) implements LockDirectory {
+    record Mounted(Machine machine, Path path) implements LockDirectory {
         @Override
         public boolean isQuorate() throws IOException {
-            return EtcPve.isQuorate();
+            return machine.etcPve().isQuorate();
         }
 
         @Override
         public void create() throws IOException {
-            Files.createDirectories(path.getParent());
-            Files.createDirectory(path);
+            machine.files().createParents(path);
+            machine.files().createDirectory(path);
         }
 
         @Override
         public FileTime mtime() throws IOException {
-            return Files.getLastModifiedTime(path);
+            return machine.files().status(path).mtime();
         }
 
         @Override
         public void setMtime(FileTime time) throws IOException {
-            Files.setLastModifiedTime(path, time);
+            machine.files().setMtime(path, time);
         }
 
         @Override
         public void delete() throws IOException {
-            Files.delete(path);
+            machine.files().delete(path);
         }
     }
 }

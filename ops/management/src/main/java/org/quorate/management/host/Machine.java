@@ -1,45 +1,63 @@
 package org.quorate.management.host;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
-import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.base.IpAddress;
+import org.quorate.base.RandomSource;
 import org.quorate.config.ClusterConfiguration;
-import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
-import org.quorate.host.LocalMachine;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.spi.ClusterLog;
+import org.quorate.management.spi.CorosyncConfReader;
+import org.quorate.management.spi.DeviceCertificates;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.Https;
+import org.quorate.management.spi.Network;
+import org.quorate.management.spi.Programs;
+import org.quorate.management.spi.Ring;
+import org.quorate.management.spi.Threads;
+import org.quorate.management.spi.Time;
+import org.quorate.management.x509.KeySource;
 import org.quorate.posix.net.InterfaceAddress;
-import org.quorate.posix.net.Interfaces;
-import org.quorate.posix.net.NameResolver;
 
-/** The machine's name, its addresses, and where its cluster keeps things. */
-public final class ThisMachine {
-    public static final Path AUTHKEY = Path.of("/etc/corosync/authkey");
-    public static final Path COROSYNC_CONF = Path.of("/etc/corosync/corosync.conf");
-    public static final Path STATE = Path.of("/var/lib/pve-cluster");
-    /** Gone after a reboot. */
-    public static final Path RUN = Path.of("/run/pve-cluster");
+/**
+ * A machine that cluster operations run on. They reach the outside only through these components, so a test can replace the whole machine
+ * and interrupt an operation at any call.
+ */
+public record Machine(
+        FileAccess files,
+        Programs programs,
+        Ring ring,
+        Network network,
+        Https https,
+        Time time,
+        Threads threads,
+        RandomSource random,
+        KeySource keys,
+        CorosyncConfReader confReader,
+        ClusterLog clusterLog,
+        DeviceCertificates deviceCertificates) {
+    public EtcPve etcPve() {
+        return new EtcPve(this);
+    }
 
-    private ThisMachine() {}
-
-    public static String name() throws IOException {
-        return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().split("\\.", 2)[0];
+    /** Returns the host name without its domain, which is the name of the node. */
+    public String name() throws IOException {
+        return network.shortHostName();
     }
 
     /** What the name stands for, as {@code pmxcfs} takes it (spec 70 §3.9). */
-    public static IpAddress address() throws IOException {
+    public IpAddress address() throws IOException {
         String name = name();
         Optional<IpAddress> address = addressOf(name);
         if (address.isEmpty()) {
@@ -49,22 +67,23 @@ public final class ThisMachine {
         return address.get();
     }
 
-    public static Optional<IpAddress> addressOf(String name) {
-        return NameResolver.resolve(name).stream()
-                .filter(address -> !inet(address).isLoopbackAddress())
+    public Optional<IpAddress> addressOf(String name) {
+        return network.resolve(name).stream()
+                .filter(address -> !isLoopback(address))
                 .findFirst();
     }
 
     /** Which line of /etc/hosts to change so that a name means this machine. */
-    public static String hostsAdvice(String name) throws IOException {
+    public String hostsAdvice(String name) throws IOException {
         String right = interfaces().stream()
                 .map(InterfaceAddress::address)
-                .filter(address ->
-                        !inet(address).isLoopbackAddress() && !inet(address).isLinkLocalAddress())
+                .filter(address -> !isLoopback(address) && !isLinkLocal(address))
                 .map(IpAddress::toString)
                 .findFirst()
                 .orElse("ADDRESS");
-        List<String> lines = Files.readAllLines(Path.of("/etc/hosts"), StandardCharsets.ISO_8859_1);
+        List<String> lines = new String(files.read(Path.of("/etc/hosts")), ISO_8859_1)
+                .lines()
+                .toList();
         for (int i = 0; i < lines.size(); i++) {
             List<String> words =
                     List.of(lines.get(i).replaceFirst("#.*", "").strip().split("\\s+"));
@@ -77,22 +96,22 @@ public final class ThisMachine {
     }
 
     /** IPv4 first, as in the clusters that pvecm makes (spec 70 §2.7). */
-    public static Optional<IpAddress> resolve(String host) {
-        return NameResolver.resolve(host).stream().min(Comparator.comparing(IpAddress::isV6));
+    public Optional<IpAddress> resolve(String host) {
+        return network.resolve(host).stream().min(Comparator.comparing(IpAddress::isV6));
     }
 
-    public static List<InterfaceAddress> interfaces() throws IOException {
-        return Interfaces.addresses();
+    public List<InterfaceAddress> interfaces() throws IOException {
+        return network.interfaces();
     }
 
-    public static Optional<InterfaceAddress> interfaceWith(IpAddress address) throws IOException {
+    public Optional<InterfaceAddress> interfaceWith(IpAddress address) throws IOException {
         return interfaces().stream()
                 .filter(local -> local.address().isSameAddress(address))
                 .findFirst();
     }
 
     /** Why this machine cannot be a node with its own address and these links (spec 70 §1.4.1). */
-    public static List<String> addressErrors(Map<Integer, String> links, Operator operator) throws IOException {
+    public List<String> addressErrors(Map<Integer, String> links, Operator operator) throws IOException {
         List<String> errors = new ArrayList<>();
         IpAddress own = address();
         if (interfaceWith(own).isEmpty()) {
@@ -104,7 +123,7 @@ public final class ThisMachine {
             String label = "link" + link.getKey() + ": cannot use ";
             if (address == null) {
                 errors.add(label + "'" + link.getValue() + "': it resolves to no address");
-            } else if (inet(address).isLoopbackAddress()) {
+            } else if (isLoopback(address)) {
                 errors.add(label + "IP '" + address + "', no other machine can reach it");
             } else if (interfaceWith(address).isEmpty()) {
                 errors.add(label + "IP '" + address + "', not found on local node!");
@@ -113,19 +132,32 @@ public final class ThisMachine {
         return errors;
     }
 
-    public static InetAddress inet(IpAddress address) {
-        try {
-            return address.scopeId() == 0
-                    ? InetAddress.getByAddress(address.toBytes())
-                    : Inet6Address.getByAddress(null, address.toBytes(), address.scopeId());
-        } catch (UnknownHostException wrongLength) {
-            throw new IllegalArgumentException(wrongLength);
-        }
+    /** Covers 127.0.0.0/8, also mapped to IPv6, and ::1. */
+    private static boolean isLoopback(IpAddress address) {
+        return hex(address).matches("(0{20}ffff)?7f.{6}|0{31}1");
+    }
+
+    /** Covers 169.254.0.0/16 and fe80::/10. */
+    private static boolean isLinkLocal(IpAddress address) {
+        return hex(address).matches("a9fe.{4}|fe[89ab].{29}");
+    }
+
+    private static String hex(IpAddress address) {
+        return HexFormat.of().formatHex(address.toBytes());
     }
 
     /** A file as this machine's engine would read it at its start. */
-    public static ClusterConfiguration configuration(Path file) throws Refusal {
-        return switch (ConfigurationReader.read(file.toString(), new LocalMachine("/", null))) {
+    public ClusterConfiguration configuration(Path file) throws Refusal {
+        return accepted(confReader.read(file));
+    }
+
+    /** The same of a file that is not written yet. */
+    public ClusterConfiguration configuration(ClusterConf conf) throws IOException {
+        return accepted(confReader.read(conf.toBytes()));
+    }
+
+    private static ClusterConfiguration accepted(ConfigurationResult result) throws Refusal {
+        return switch (result) {
             case ConfigurationResult.Accepted accepted ->
                 accepted.configuration().cluster();
             case ConfigurationResult.Refused refused ->
@@ -133,18 +165,17 @@ public final class ThisMachine {
         };
     }
 
-    /** The same of a file that is not written yet. */
-    public static ClusterConfiguration configuration(ClusterConf conf) throws IOException {
-        Path file = Files.createTempFile(RUN, "corosync", ".conf");
+    /** Writes a line to the cluster log. A failure is only a warning, because a change must not depend on its log line. */
+    public void logToCluster(String message, Operator operator) {
         try {
-            return configuration(Files.write(file, conf.toBytes()));
-        } finally {
-            Files.delete(file);
+            clusterLog.notice(message);
+        } catch (IOException e) {
+            operator.warn("writing cluster log failed: " + e.getMessage());
         }
     }
 
     /** Whether Proxmox's own service for port 8006 is installed. */
-    public static boolean hasPveproxy() {
-        return Files.exists(Path.of("/usr/bin/pveproxy"));
+    public boolean hasPveproxy() throws IOException {
+        return files.exists(Path.of("/usr/bin/pveproxy"));
     }
 }

@@ -3,15 +3,15 @@ package org.quorate.management.host;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
+import org.quorate.management.spi.FileAccess;
 
 /**
  * A lock of the whole cluster (spec 70 §3.1), for who has the {@link MachineLock}. One that an earlier command of this machine could not give
@@ -30,31 +30,35 @@ import org.quorate.management.Refusal;
 public final class TreeLock implements AutoCloseable {
     private static final String NOTE = "lock-";
 
+    private final FileAccess files;
     private final String id;
     private final LockDirectory directory;
     private final Path note;
     private final Operator operator;
 
-    private TreeLock(String id, Operator operator) {
+    private TreeLock(Machine machine, String id, Operator operator) {
         this(
+                machine.files(),
                 id,
-                new LockDirectory.Mounted(EtcPve.PRIVATE.resolve("lock").resolve(id)),
-                ThisMachine.RUN.resolve(NOTE + id),
+                new LockDirectory.Mounted(
+                        machine, EtcPve.PRIVATE.resolve("lock").resolve(id)),
+                StandardPaths.PMXCFS_RUN.resolve(NOTE + id),
                 operator);
     }
 
-    TreeLock(String id, LockDirectory directory, Path note, Operator operator) {
+    TreeLock(FileAccess files, String id, LockDirectory directory, Path note, Operator operator) {
+        this.files = files;
         this.id = id;
         this.directory = directory;
         this.note = note;
         this.operator = operator;
     }
 
-    public static TreeLock take(String id, Operator operator) throws IOException {
-        TreeLock lock = new TreeLock(id, operator);
+    public static TreeLock take(Machine machine, String id, Operator operator) throws IOException {
+        TreeLock lock = new TreeLock(machine, id, operator);
         if (!lock.tryToTake()) {
             operator.warn("trying to acquire cfs lock '" + id + "' ...");
-            if (!Waiting.upTo(MachineLock.PATIENCE_SECONDS, lock::tryToTake)) {
+            if (!machine.time().upTo(MachineLock.PATIENCE_SECONDS, lock::tryToTake)) {
                 throw new Refusal("cfs-lock '" + id + "' error: got lock request timeout");
             }
         }
@@ -62,25 +66,24 @@ public final class TreeLock implements AutoCloseable {
     }
 
     /** The ids of those that this machine has; without the machine's lock, of those that were left behind. */
-    public static List<String> noted() throws IOException {
-        try (Stream<Path> files = Files.list(ThisMachine.RUN)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.startsWith(NOTE))
-                    .map(name -> name.substring(NOTE.length()))
-                    .toList();
-        }
+    public static List<String> noted(Machine machine) throws IOException {
+        return machine.files().list(StandardPaths.PMXCFS_RUN).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> name.startsWith(NOTE))
+                .map(name -> name.substring(NOTE.length()))
+                .toList();
     }
 
     /** So that other nodes need not wait for what was left behind. */
-    public static void giveBackAll(Operator operator) throws IOException {
-        for (String id : noted()) {
-            new TreeLock(id, operator).giveBack();
+    public static void giveBackAll(Machine machine, Operator operator) throws IOException {
+        for (String id : noted(machine)) {
+            new TreeLock(machine, id, operator).giveBack();
         }
     }
 
     private void giveBack() throws IOException {
         FileTime made = renewIfOurs();
-        Files.deleteIfExists(note);
+        files.deleteIfExists(note);
         if (made == null) {
             return;
         }
@@ -89,7 +92,7 @@ public final class TreeLock implements AutoCloseable {
         } catch (AccessDeniedException noQuorum) {
             // Only this error says that nothing has changed. After any other the rmdir may still take effect, and must
             // not be repeated.
-            Files.writeString(note, made.toString());
+            files.write(note, made.toString());
             throw noQuorum;
         }
     }
@@ -103,7 +106,7 @@ public final class TreeLock implements AutoCloseable {
         } catch (FileAlreadyExistsException held) {
             return takeOverOrAsk();
         }
-        Files.writeString(note, directory.mtime().toString());
+        files.write(note, directory.mtime().toString());
         return true;
     }
 
@@ -128,7 +131,7 @@ public final class TreeLock implements AutoCloseable {
     private @Nullable FileTime renewIfOurs() throws IOException {
         try {
             FileTime made = directory.mtime();
-            if (!made.toString().equals(FileTrees.text(note))) {
+            if (!made.toString().equals(files.text(note))) {
                 return null;
             }
             directory.setMtime(made);

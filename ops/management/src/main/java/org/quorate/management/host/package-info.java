@@ -1,4 +1,4 @@
-/** This machine: its files, locks, programs, engine and mounted tree. */
+/** A machine as the operations see it: its names and addresses, its locks and its {@code /etc/pve}. */
 @NullMarked
 package org.quorate.management.host;
 

@@ -2,34 +2,25 @@ package org.quorate.management.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.ClusterConfiguration;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
 import org.quorate.management.conf.ClusterConf;
-import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.peer.HttpsPeer;
-import org.quorate.posix.file.DurableFile;
+import org.quorate.management.spi.FileAccess;
 
 /**
  * Before its engine starts, a node asks the others for a newer corosync.conf. With an old one its engine would end on meeting them (spec 50 §22.6), and
@@ -41,24 +32,32 @@ public final class CatchUp {
             Signature.NONE.required("word", ValueFormat.NODE).required("proof", ValueFormat.TEXT);
 
     private static final int PATIENCE_SECONDS = 5;
-    private static final int MOST_AT_ONCE = 8;
-    private static final Path REMOVED = ThisMachine.STATE.resolve("removed");
 
-    private CatchUp() {}
+    private static final Path REMOVED = StandardPaths.PMXCFS_STATE.resolve("removed");
+
+    private final Machine machine;
+    private final FileAccess files;
+
+    public CatchUp(Machine machine) {
+        this.machine = machine;
+        this.files = machine.files();
+    }
 
     /** The file that this node runs with, if it is quorate. The proof names this node's certificate, so nobody in between can pass it on. */
-    public static JsonNode answer(Given given) throws IOException {
-        byte[] key = FileTrees.bytes(ThisMachine.AUTHKEY);
+    public JsonNode answer(Given given) throws IOException {
+        byte[] key = files.bytes(StandardPaths.AUTHKEY);
         if (key.length == 0
                 || !Secrets.areEqual(
                         given.text("proof"),
                         Secrets.proof(
-                                key, "question", given.text("word") + Certificates.fingerprint(ThisMachine.name())))) {
+                                key,
+                                "question",
+                                given.text("word") + new Certificates(machine).fingerprint(machine.name())))) {
             throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "authentication failure");
         }
-        EtcPve.requireQuorum();
+        machine.etcPve().requireQuorum();
         ClusterConf conf = machineConf();
-        if (conf.version() != RingEngine.version()) {
+        if (conf.version() != machine.ring().version()) {
             throw new Refusal("corosync.conf is being changed");
         }
         String text = ApiJson.asText(conf.toBytes());
@@ -68,16 +67,16 @@ public final class CatchUp {
     }
 
     /** Takes a newer file, or notes that this node is in it no more. Without an answer all stays as it is. */
-    public static void run(Operator operator) throws IOException {
+    public void run(Operator operator) throws IOException {
         ClusterConf own = machineConf();
-        String name = ThisMachine.name();
-        byte[] key = FileTrees.bytes(ThisMachine.AUTHKEY);
+        String name = machine.name();
+        byte[] key = files.bytes(StandardPaths.AUTHKEY);
         ClusterConf newest = key.length == 0 || own.node(name).isEmpty() ? null : firstAnswer(own, name, key);
         if (newest == null || newest.version() <= own.version()) {
             return;
         }
         if (newest.node(name).isEmpty()) {
-            FileTrees.replace(
+            files.replace(
                     REMOVED,
                     "node '" + name + "' has been removed from cluster '" + newest.totem("cluster_name", "")
                             + "': version " + newest.version()
@@ -86,55 +85,47 @@ public final class CatchUp {
             return;
         }
         forgetRemoval();
-        ClusterConfiguration _ = ThisMachine.configuration(newest);
-        DurableFile.replace(ThisMachine.COROSYNC_CONF, newest.toBytes(), "rw-r--r--");
+        ClusterConfiguration _ = machine.configuration(newest);
+        files.replace(StandardPaths.COROSYNC_CONF, newest.toBytes(), "rw-r--r--");
         operator.tell("took version " + newest.version() + " of corosync.conf from the cluster; this node had "
                 + own.version());
     }
 
     /** Why this node's engine is not to start, if the cluster has removed it. A corosync.conf that was put there since counts for more. */
-    public static Optional<String> removal() throws IOException {
-        return Files.exists(REMOVED)
-                        && Files.exists(ThisMachine.COROSYNC_CONF)
-                        && Files.getLastModifiedTime(REMOVED)
-                                        .compareTo(Files.getLastModifiedTime(ThisMachine.COROSYNC_CONF))
+    public Optional<String> removal() throws IOException {
+        return files.exists(REMOVED)
+                        && files.exists(StandardPaths.COROSYNC_CONF)
+                        && files.status(REMOVED)
+                                        .mtime()
+                                        .compareTo(files.status(StandardPaths.COROSYNC_CONF)
+                                                .mtime())
                                 >= 0
-                ? Optional.of(FileTrees.text(REMOVED))
+                ? Optional.of(files.text(REMOVED))
                 : Optional.empty();
     }
 
-    public static void forgetRemoval() throws IOException {
-        Files.deleteIfExists(REMOVED);
+    public void forgetRemoval() throws IOException {
+        files.deleteIfExists(REMOVED);
     }
 
-    private static ClusterConf machineConf() throws IOException {
-        return ClusterConf.parse(ThisMachine.COROSYNC_CONF.toString(), Files.readAllBytes(ThisMachine.COROSYNC_CONF));
+    private ClusterConf machineConf() throws IOException {
+        return ClusterConf.parse(StandardPaths.COROSYNC_CONF.toString(), files.read(StandardPaths.COROSYNC_CONF));
     }
 
-    private static @Nullable ClusterConf firstAnswer(ClusterConf own, String name, byte[] key) {
+    private @Nullable ClusterConf firstAnswer(ClusterConf own, String name, byte[] key) {
         List<Callable<ClusterConf>> questions = own.nodes().stream()
                 .filter(node -> !node.name().equals(name))
                 .flatMap(node -> node.addresses().values().stream())
                 .<Callable<ClusterConf>>map(host -> () -> ask(host, key, own.totem("cluster_name", "")))
                 .toList();
-        ExecutorService askers = Executors.newFixedThreadPool(
-                MOST_AT_ONCE, Thread.ofPlatform().daemon().factory());
-        try {
-            return questions.isEmpty() ? null : askers.invokeAny(questions, PATIENCE_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException allAreDownOrStarting) {
-            return null;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
-        } finally {
-            askers.shutdownNow();
-        }
+        return machine.threads().firstResult(questions, PATIENCE_SECONDS).orElse(null);
     }
 
-    private static ClusterConf ask(String host, byte[] key, String cluster) throws IOException {
-        String word = Secrets.word();
-        String fingerprint = HttpsPeer.fingerprintAt(host);
-        JsonNode answer = HttpsPeer.anonymous(host, fingerprint, PATIENCE_SECONDS)
+    private ClusterConf ask(String host, byte[] key, String cluster) throws IOException {
+        String word = Secrets.word(machine.random());
+        String fingerprint = machine.https().fingerprintAt(host);
+        JsonNode answer = machine.https()
+                .anonymous(host, fingerprint, PATIENCE_SECONDS)
                 .call("POST", PATH, Map.of("word", word, "proof", Secrets.proof(key, "question", word + fingerprint)));
         if (!Secrets.areEqual(
                 answer.path("proof").asText(),

@@ -5,22 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.LinkParameters;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Given;
 import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.Network;
 import org.quorate.posix.net.InterfaceAddress;
 
 /** Whether a member's datagrams reach the ring's port of a node that is not in the cluster yet: a small one, and one as large as the member sends. */
@@ -31,37 +29,40 @@ public final class InboundProbe {
 
     private static final int COPIES = 3;
     private static final int WAIT_MILLIS = 700;
-    private static final int MAX_IP_PACKET = 65535;
+    static final int MAX_IP_PACKET = 65535;
 
-    private InboundProbe() {}
+    private final Machine machine;
+
+    public InboundProbe(Machine machine) {
+        this.machine = machine;
+    }
 
     /** The member's end: its time, and for each link what it has sent, or why not. */
-    public static JsonNode send(Given given) throws IOException {
-        ClusterConfiguration cluster = ThisMachine.configuration(ThisMachine.COROSYNC_CONF);
+    public JsonNode send(Given given) throws IOException {
+        ClusterConfiguration cluster = machine.configuration(StandardPaths.COROSYNC_CONF);
         ObjectNode answer = ApiJson.object();
         for (LinkParameters link : cluster.knet().links()) {
             ObjectNode sent = answer.putObject("link" + link.link());
             String host = given.addresses().getOrDefault(link.link(), "");
             IpAddress own = cluster.localMember().address(link.link()).orElseThrow();
-            try (DatagramSocket socket = new DatagramSocket(0, ThisMachine.inet(own))) {
-                IpAddress target = ThisMachine.resolve(host)
+            try (Network.UdpSocket socket = machine.network().bind(own, 0)) {
+                IpAddress target = machine.resolve(host)
                         .orElseThrow(() -> new Refusal("'" + host + "' resolves to no address there"));
                 sent.put("to", target.toString()).put("mtu", mtu(own));
                 byte[] full = Arrays.copyOf(given.text("word").getBytes(UTF_8), mtu(own) - headers(own));
                 for (int copy = 0; copy < COPIES; copy++) {
-                    socket.send(new DatagramPacket(
-                            full, given.text("word").length(), ThisMachine.inet(target), link.port()));
-                    socket.send(new DatagramPacket(full, full.length, ThisMachine.inet(target), link.port()));
+                    socket.send(Arrays.copyOf(full, given.text("word").length()), target, link.port());
+                    socket.send(full, target, link.port());
                 }
             } catch (IOException e) {
                 sent.put("error", e.getMessage());
             }
         }
-        return answer.put("time_ms", System.currentTimeMillis());
+        return answer.put("time_ms", machine.time().millis());
     }
 
     /** The joiner's end, after the member has answered. */
-    static void judge(DatagramSocket socket, String word, JsonNode sent, String subject, CheckTable table)
+    void judge(Network.UdpSocket socket, String word, JsonNode sent, String subject, CheckTable table)
             throws IOException {
         if (sent.has("error")) {
             table.fail(
@@ -74,7 +75,7 @@ public final class InboundProbe {
         if (longest == 0) {
             table.fail(
                     subject,
-                    "nothing arrives at " + sent.path("to").asText() + " UDP port " + socket.getLocalPort(),
+                    "nothing arrives at " + sent.path("to").asText() + " UDP port " + socket.port(),
                     "allow that port in the firewalls (rules of an earlier cluster go by 'quorate firewall --remove' here); check the address and the cable");
         } else {
             boolean isWhole = longest > word.length();
@@ -87,50 +88,34 @@ public final class InboundProbe {
         }
     }
 
-    private static int longest(DatagramSocket socket, String word) throws IOException {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
+    private int longest(Network.UdpSocket socket, String word) throws IOException {
+        long end = machine.time().nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
         int longest = 0;
         while (longest <= word.length()) {
-            DatagramPacket packet = receive(socket, end);
+            byte[] packet = socket.receive(Duration.ofNanos(end - machine.time().nanoTime()));
             if (packet == null) {
                 break;
             }
-            if (new String(packet.getData(), 0, word.length(), UTF_8).equals(word)) {
-                longest = packet.getLength();
+            if (new String(Arrays.copyOf(packet, word.length()), UTF_8).equals(word)) {
+                longest = packet.length;
             }
         }
         return longest;
     }
 
-    /** {@code null} when the time is over. */
-    static @Nullable DatagramPacket receive(DatagramSocket socket, long endNanos) throws IOException {
-        long millis = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
-        if (millis <= 0) {
-            return null;
-        }
-        DatagramPacket packet = new DatagramPacket(new byte[MAX_IP_PACKET], MAX_IP_PACKET);
-        socket.setSoTimeout((int) millis);
+    Network.UdpSocket bind(IpAddress address, int port) throws Refusal {
         try {
-            socket.receive(packet);
-            return packet;
-        } catch (SocketTimeoutException over) {
-            return null;
-        }
-    }
-
-    static DatagramSocket bind(IpAddress address, int port) throws Refusal {
-        try {
-            return new DatagramSocket(port, ThisMachine.inet(address));
-        } catch (SocketException e) {
+            return machine.network().bind(address, port);
+        } catch (IOException e) {
             throw new Refusal("cannot use " + address + " UDP port " + port + ": " + e.getMessage()
                     + "; 'ss -lunp' shows who has it");
         }
     }
 
-    static int mtu(IpAddress own) throws IOException {
+    int mtu(IpAddress own) throws IOException {
         return Math.min(
                 MAX_IP_PACKET,
-                ThisMachine.interfaceWith(own)
+                machine.interfaceWith(own)
                         .map(InterfaceAddress::mtuBytes)
                         .orElseThrow(() -> new Refusal("no interface has " + own)));
     }

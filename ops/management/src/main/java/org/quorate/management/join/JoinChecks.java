@@ -2,23 +2,23 @@ package org.quorate.management.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.base.IpAddress;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.peer.Peer;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.Network;
+import org.quorate.management.spi.Peer;
 
 /** What the joiner looks at before anything is changed. */
 final class JoinChecks {
@@ -29,29 +29,35 @@ final class JoinChecks {
 
     private static final int MIN_KEY_BYTES = 128;
 
-    private JoinChecks() {}
+    private final Machine machine;
+    private final FileAccess files;
+
+    JoinChecks(Machine machine) {
+        this.machine = machine;
+        this.files = machine.files();
+    }
 
     /** Spec 70 §1.4.1. */
-    static void requireJoinable(Given given, Operator operator) throws IOException {
+    void requireJoinable(Given given, Operator operator) throws IOException {
         List<String> errors = new ArrayList<>();
-        if (Files.isRegularFile(ThisMachine.AUTHKEY)) {
-            errors.add("authentication key '" + ThisMachine.AUTHKEY + "' already exists");
+        if (files.isFile(StandardPaths.AUTHKEY)) {
+            errors.add("authentication key '" + StandardPaths.AUTHKEY + "' already exists");
         }
-        if (EtcPve.isInCluster()) {
+        if (machine.etcPve().isInCluster()) {
             errors.add("cluster config '" + EtcPve.COROSYNC_CONF + "' already exists");
         }
         List<String> advice = new ArrayList<>(
                 errors.isEmpty() ? List.of() : List.of("'pvecm leave' takes away what is left of a former cluster."));
-        List<Path> guests = EtcPve.guests(EtcPve.NODES);
+        List<Path> guests = machine.etcPve().guests(EtcPve.NODES);
         if (!guests.isEmpty()) {
             errors.add("this host already contains virtual guests");
             advice.add("These files count as guests; with --force those of this node are taken into the cluster:");
             guests.forEach(file -> advice.add("  " + file));
         }
-        if (RingEngine.isRunning()) {
+        if (machine.ring().isRunning()) {
             errors.add("corosync is already running, is this node already in a cluster?!");
         }
-        errors.addAll(ThisMachine.addressErrors(given.addresses(), operator));
+        errors.addAll(machine.addressErrors(given.addresses(), operator));
         if (errors.isEmpty()) {
             return;
         }
@@ -68,23 +74,26 @@ final class JoinChecks {
      *
      * @return the members that are online
      */
-    static List<String> complete(JsonNode plan, Peer peer, Operator operator) throws IOException {
+    List<String> complete(JsonNode plan, Peer peer, Operator operator) throws IOException {
         CheckTable table = new CheckTable();
         table.addAll(plan.path("checks"));
-        long needed = ROOM_BYTES + 2 * Files.size(ThisMachine.STATE.resolve("config.db"));
-        boolean hasRoom = Files.getFileStore(ThisMachine.STATE).getUsableSpace() >= needed;
+        long needed = ROOM_BYTES
+                + 2
+                        * files.status(StandardPaths.PMXCFS_STATE.resolve("config.db"))
+                                .sizeBytes();
+        boolean hasRoom = files.usableBytes(StandardPaths.PMXCFS_STATE) >= needed;
         table.check(
                 hasRoom,
                 "disk",
-                ThisMachine.STATE + (hasRoom ? " has room" : " is full"),
+                StandardPaths.PMXCFS_STATE + (hasRoom ? " has room" : " is full"),
                 "free " + (needed >> 20) + " MiB there");
         List<String> online = new ArrayList<>();
-        Map<String, DatagramSocket> sockets = new TreeMap<>();
+        Map<String, Network.UdpSocket> sockets = new TreeMap<>();
         try {
             for (var link : plan.path("links").properties()) {
                 String host = link.getValue().path("address").asText();
-                IpAddress address = ThisMachine.resolve(host).orElse(null);
-                if (address == null || ThisMachine.interfaceWith(address).isEmpty()) {
+                IpAddress address = machine.resolve(host).orElse(null);
+                if (address == null || machine.interfaceWith(address).isEmpty()) {
                     table.fail(
                             link.getKey(),
                             "this machine does not have " + host,
@@ -92,8 +101,8 @@ final class JoinChecks {
                 } else {
                     sockets.put(
                             link.getKey(),
-                            InboundProbe.bind(
-                                    address, link.getValue().path("port").asInt()));
+                            new InboundProbe(machine)
+                                    .bind(address, link.getValue().path("port").asInt()));
                 }
             }
             for (JsonNode member : plan.path("members")) {
@@ -101,7 +110,7 @@ final class JoinChecks {
                 member.path("addresses")
                         .valueStream()
                         .map(JsonNode::asText)
-                        .filter(host -> ThisMachine.resolve(host).isEmpty())
+                        .filter(host -> machine.resolve(host).isEmpty())
                         .forEach(host -> table.fail(
                                 "address of " + name,
                                 "'" + host + "' resolves to no address here",
@@ -114,20 +123,20 @@ final class JoinChecks {
                 }
             }
         } finally {
-            sockets.values().forEach(DatagramSocket::close);
+            sockets.values().forEach(Network.UdpSocket::close);
         }
         table.report(operator);
         return online;
     }
 
-    private static void tryMember(
-            String name, JsonNode links, Map<String, DatagramSocket> sockets, Peer peer, CheckTable table)
+    private void tryMember(
+            String name, JsonNode links, Map<String, Network.UdpSocket> sockets, Peer peer, CheckTable table)
             throws IOException {
-        String word = Secrets.word();
+        String word = Secrets.word(machine.random());
         Map<String, String> request = new TreeMap<>(Map.of("member", name, "word", word));
         links.forEachEntry(
                 (link, where) -> request.put(link, where.path("address").asText()));
-        long before = System.currentTimeMillis();
+        long before = machine.time().millis();
         JsonNode sent;
         try {
             sent = peer.call("POST", "/quorate/join/probe", request);
@@ -136,19 +145,21 @@ final class JoinChecks {
             return;
         }
         long theirs = sent.path("time_ms").asLong();
-        long difference = Math.max(0, Math.max(before - theirs, theirs - System.currentTimeMillis()));
+        long difference =
+                Math.max(0, Math.max(before - theirs, theirs - machine.time().millis()));
         table.check(
                 difference <= MAX_CLOCK_DIFFERENCE_MS,
                 "clock of " + name,
                 "differs by " + Math.round(difference / 1000.0) + " s",
                 "let both machines follow a time server: 'timedatectl set-ntp true'");
         for (var socket : sockets.entrySet()) {
-            InboundProbe.judge(
-                    socket.getValue(),
-                    word,
-                    sent.path(socket.getKey()),
-                    socket.getKey().replace("link", "link ") + " from " + name,
-                    table);
+            new InboundProbe(machine)
+                    .judge(
+                            socket.getValue(),
+                            word,
+                            sent.path(socket.getKey()),
+                            socket.getKey().replace("link", "link ") + " from " + name,
+                            table);
         }
     }
 
@@ -159,7 +170,7 @@ final class JoinChecks {
                 ? !welcome.path("authkey_sha256").asText().equals(Secrets.sha256(key))
                 : key.length < MIN_KEY_BYTES) {
             throw new Refusal("the cluster's key was damaged on its way: " + key.length
-                    + " bytes came; try again, and look at " + ThisMachine.AUTHKEY + " there");
+                    + " bytes came; try again, and look at " + StandardPaths.AUTHKEY + " there");
         }
         return key;
     }

@@ -2,31 +2,28 @@ package org.quorate.management.join;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.FormerState;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.peer.HttpsPeer;
-import org.quorate.management.peer.Peer;
 import org.quorate.management.peer.SshPeer;
-import org.quorate.posix.file.DurableFile;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.Peer;
 
 /** {@code pvecm add} and {@code pvecm replace} (spec 70 §1.4, §1.5; docs/operating/differences.md 25). */
 public final class Joining {
@@ -34,12 +31,16 @@ public final class Joining {
     /** For other nodes that join, or whose join has to expire. */
     private static final int TURN_SECONDS = 600;
 
+    private final Machine machine;
+    private final FileAccess files;
     private final Given given;
     private final boolean replaces;
     private final Operator operator;
     private String user = Tickets.ROOT;
 
-    public Joining(Given given, boolean replaces, Operator operator) {
+    public Joining(Machine machine, Given given, boolean replaces, Operator operator) {
+        this.machine = machine;
+        this.files = machine.files();
         this.given = given;
         this.replaces = replaces;
         this.operator = operator;
@@ -47,17 +48,17 @@ public final class Joining {
 
     /** An interrupt takes it back like any failure. */
     public void run() throws IOException {
-        try (ExclusiveLock _ = MachineLock.take(operator)) {
-            if (JoinJournal.recover(operator)) {
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
+            if (JoinJournal.recover(machine, operator)) {
                 return;
             }
-            JoinChecks.requireJoinable(given, operator);
+            new JoinChecks(machine).requireJoinable(given, operator);
             Peer peer = login();
             Map<String, String> request = request(peer);
             Map<String, String> staged = staged(request);
             List<String> online =
                     operator.wantsClassic() && !replaces && !given.has("invite") ? null : check(peer, staged);
-            JoinJournal journal = JoinJournal.begin(peer, user, replaces, operator);
+            JoinJournal journal = JoinJournal.begin(machine, peer, user, replaces, operator);
             try {
                 operator.tell("Request addition of this node");
                 JsonNode welcome =
@@ -66,7 +67,7 @@ public final class Joining {
                 enter(welcome, online == null ? List.of() : online);
                 journal.becomeMember();
             } catch (IOException | RuntimeException e) {
-                boolean _ = Thread.interrupted();
+                machine.threads().clearInterrupt();
                 operator.warn(Refusal.of(e).text());
                 journal.takeBack();
                 throw new Refusal("Cluster join aborted!");
@@ -87,7 +88,7 @@ public final class Joining {
 
     private Peer login() throws IOException {
         if (given.isOn("use_ssh")) {
-            return SshPeer.login(given.text("hostname"));
+            return SshPeer.login(machine, given.text("hostname"));
         }
         Invitation invitation = given.has("invite") ? invitation() : null;
         String host = invitation == null || given.has("hostname") ? given.text("hostname") : invitation.host();
@@ -96,8 +97,8 @@ public final class Joining {
         operator.tell("Establishing API connection with host '" + host + "'");
         Peer peer;
         try {
-            peer = HttpsPeer.login(
-                    host, invitation == null ? fingerprint(host) : invitation.fingerprint(), user, password);
+            peer = machine.https()
+                    .login(host, invitation == null ? fingerprint(host) : invitation.fingerprint(), user, password);
         } catch (Refusal refusal) {
             throw refusal.kind() != Refusal.Kind.NOT_LOGGED_IN
                     ? refusal
@@ -128,7 +129,7 @@ public final class Joining {
         if (given.has("fingerprint")) {
             return given.text("fingerprint");
         }
-        String shown = HttpsPeer.fingerprintAt(host);
+        String shown = machine.https().fingerprintAt(host);
         if (!operator.confirms(
                 "The authenticity of host '" + host + "' can't be established.\nX509 SHA256 key fingerprint is " + shown
                         + ".\nAre you sure you want to continue connecting (yes/no)? ")) {
@@ -152,7 +153,7 @@ public final class Joining {
             request.put("apiversion", "1");
         }
         if (given.links().isEmpty() && !replaces) {
-            String own = ThisMachine.address().toString();
+            String own = machine.address().toString();
             operator.tell("No cluster network links passed explicitly, fallback to local node IP '" + own + "'");
             request.put(hasVersion ? "new_node_ip" : "link0", own);
         }
@@ -162,12 +163,12 @@ public final class Joining {
     /** Without {@code force}: that would let a second machine of a member's name take its place. */
     private Map<String, String> staged(Map<String, String> request) throws IOException {
         Map<String, String> staged = new TreeMap<>(request);
-        staged.put("node", ThisMachine.name());
-        staged.put("attempt", Secrets.word());
+        staged.put("node", machine.name());
+        staged.put("attempt", Secrets.word(machine.random()));
         staged.put("replace", replaces ? "1" : "0");
         staged.put(
                 "guests",
-                JoinJournal.ownGuests().stream().map(Reception::guestId).collect(Collectors.joining(",")));
+                JoinJournal.ownGuests(machine).stream().map(Reception::guestId).collect(Collectors.joining(",")));
         return staged;
     }
 
@@ -186,7 +187,7 @@ public final class Joining {
             operator.tell("that node runs the original: the links are not tried, and this node's vote counts at once");
             return null;
         }
-        return JoinChecks.complete(plan, peer, operator);
+        return new JoinChecks(machine).complete(plan, peer, operator);
     }
 
     private JsonNode admit(Peer peer, Map<String, String> staged, JoinJournal journal) throws IOException {
@@ -205,13 +206,13 @@ public final class Joining {
                 if (seconds % 10 == 0) {
                     operator.tell("waiting: " + refusal.getMessage());
                 }
-                Waiting.pause(Duration.ofSeconds(1));
+                machine.time().pause(Duration.ofSeconds(1));
             }
         }
     }
 
     private JsonNode addAsTheOriginal(Peer peer, Map<String, String> request, JoinJournal journal) throws IOException {
-        String path = "/cluster/config/nodes/" + ThisMachine.name();
+        String path = "/cluster/config/nodes/" + machine.name();
         if (given.isOn("force")) {
             request.put("force", "1");
         }
@@ -240,21 +241,22 @@ public final class Joining {
         welcome.path("warnings").forEach(warning -> operator.warn("cluster: " + warning.asText()));
         byte[] key = JoinChecks.key(welcome);
         operator.tell("Join request OK, finishing setup locally");
-        SshKeys.unshareKnownHosts();
-        FormerState.setAside(operator);
-        Files.createDirectories(ThisMachine.AUTHKEY.getParent());
+        new SshKeys(machine).unshareKnownHosts();
+        new FormerState(machine).setAside(operator);
+        files.createParents(StandardPaths.AUTHKEY);
         if (key.length > 0) {
-            DurableFile.replace(ThisMachine.AUTHKEY, key, "r--------");
+            files.replace(StandardPaths.AUTHKEY, key, "r--------");
         }
-        DurableFile.replace(ThisMachine.COROSYNC_CONF, ApiJson.asBytes(welcome.path("corosync_conf")), "rw-r--r--");
+        files.replace(StandardPaths.COROSYNC_CONF, ApiJson.asBytes(welcome.path("corosync_conf")), "rw-r--r--");
         CheckTable table = new CheckTable();
-        new OutboundProbe(ThisMachine.configuration(ThisMachine.COROSYNC_CONF)).run(online, table);
+        new OutboundProbe(machine, machine.configuration(StandardPaths.COROSYNC_CONF)).run(online, table);
         table.report(operator);
-        CatchUp.forgetRemoval();
-        FormerState.startServices();
+        new CatchUp(machine).forgetRemoval();
+        new FormerState(machine).startServices();
         operator.begin("waiting for quorum...");
         // a node with many votes is quorate alone, and must not write before it has the others' tree
-        boolean isIn = Waiting.upTo(QUORUM_SECONDS, () -> EtcPve.isQuorate() && Files.isDirectory(EtcPve.NODES));
+        boolean isIn = machine.time()
+                .upTo(QUORUM_SECONDS, () -> machine.etcPve().isQuorate() && files.isDirectory(EtcPve.NODES));
         operator.tell(isIn ? "OK" : "");
         if (!isIn) {
             throw new Refusal("this node is not in the cluster after " + QUORUM_SECONDS

@@ -1,10 +1,8 @@
 package org.quorate.management.join;
 
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.SocketException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,15 +16,15 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 import org.quorate.config.Transport;
+import org.quorate.host.StandardPaths;
 import org.quorate.knet.crypto.PacketProtection;
 import org.quorate.knet.crypto.PacketSizes;
 import org.quorate.knet.packet.PacketHeader;
 import org.quorate.knet.packet.PmtudPacket;
 import org.quorate.knet.packet.Protocol;
 import org.quorate.management.Refusal;
-import org.quorate.management.host.ThisMachine;
-import org.quorate.management.host.Waiting;
-import org.quorate.runtime.host.SecureRandomSource;
+import org.quorate.management.host.Machine;
+import org.quorate.management.spi.Network;
 
 /**
  * Whether the members' engines answer this node: knet's own probes (spec 10 §10.4), of full size and with the cluster's key. Engines answer only
@@ -38,15 +36,17 @@ final class OutboundProbe {
     /** Around a packet, for salt and padding. */
     private static final int MARGIN = 16;
 
+    private final Machine machine;
     private final ClusterConfiguration cluster;
     private final PacketSizes sizes;
     private final @Nullable PacketProtection protection;
 
-    OutboundProbe(ClusterConfiguration cluster) {
+    OutboundProbe(Machine machine, ClusterConfiguration cluster) {
+        this.machine = machine;
         this.cluster = cluster;
         CryptoParameters crypto = cluster.knet().crypto();
         sizes = PacketSizes.of(crypto);
-        protection = crypto.isEnabled() ? PacketProtection.ENCRYPTING.create(crypto, new SecureRandomSource()) : null;
+        protection = crypto.isEnabled() ? PacketProtection.ENCRYPTING.create(crypto, machine.random()) : null;
     }
 
     /** @param online names of the members to try */
@@ -59,7 +59,7 @@ final class OutboundProbe {
                 .toList();
         for (LinkParameters link : cluster.knet().links()) {
             IpAddress own = cluster.localMember().address(link.link()).orElseThrow();
-            int mtu = InboundProbe.mtu(own);
+            int mtu = new InboundProbe(machine).mtu(own);
             Map<Integer, Integer> answered = probe(link, own, mtu, members);
             for (Member member : members) {
                 String subject = "link " + link.link() + " to " + member.name();
@@ -69,7 +69,7 @@ final class OutboundProbe {
                             subject,
                             "no answer from UDP port " + link.port(),
                             "allow that port in the firewalls (with the rules of 'quorate firewall': add '--allow "
-                                    + own + "' there); see that it runs with the key in its " + ThisMachine.AUTHKEY);
+                                    + own + "' there); see that it runs with the key in its " + StandardPaths.AUTHKEY);
                 } else {
                     table.check(
                             size == mtu,
@@ -92,18 +92,18 @@ final class OutboundProbe {
         int full = sizes.maxUserData(mtu - InboundProbe.headers(own)) + Protocol.FULL_HEADER;
         BooleanSupplier isDone =
                 () -> members.stream().allMatch(member -> answered.getOrDefault(member.nodeId(), 0) == mtu);
-        try (DatagramSocket socket = InboundProbe.bind(own, link.port())) {
-            boolean _ = Waiting.upTo(PATIENCE_SECONDS, () -> {
+        try (Network.UdpSocket socket = new InboundProbe(machine).bind(own, link.port())) {
+            boolean _ = machine.time().upTo(PATIENCE_SECONDS, () -> {
                 for (Member member : members) {
-                    InetAddress to =
-                            ThisMachine.inet(member.address(link.link()).orElseThrow());
+                    IpAddress to = member.address(link.link()).orElseThrow();
                     for (byte[] datagram : List.of(seal(link, Protocol.FULL_HEADER, 0), seal(link, full, mtu))) {
-                        socket.send(new DatagramPacket(datagram, datagram.length, to, link.port()));
+                        socket.send(datagram, to, link.port());
                     }
                 }
-                long end = System.nanoTime() + REPEAT_NANOS;
+                long end = machine.time().nanoTime() + REPEAT_NANOS;
                 while (!isDone.getAsBoolean()) {
-                    DatagramPacket packet = InboundProbe.receive(socket, end);
+                    byte[] packet =
+                            socket.receive(Duration.ofNanos(end - machine.time().nanoTime()));
                     if (packet == null) {
                         break;
                     }
@@ -111,7 +111,9 @@ final class OutboundProbe {
                 }
                 return isDone.getAsBoolean();
             });
-        } catch (SocketException e) {
+        } catch (Refusal | InterruptedIOException explained) {
+            throw explained;
+        } catch (IOException e) {
             throw new Refusal("cannot send on link " + link.link() + " to UDP port " + link.port() + ": "
                     + e.getMessage() + "; check this machine's firewall and routes");
         }
@@ -128,11 +130,10 @@ final class OutboundProbe {
         return Arrays.copyOf(wire, protection.seal(clear, MARGIN, length, wire, 0));
     }
 
-    private void note(DatagramPacket packet, Map<Integer, Integer> answered) {
-        byte[] clear = packet.getData().clone();
-        int length = protection == null
-                ? packet.getLength()
-                : protection.open(packet.getData(), 0, packet.getLength(), clear);
+    private void note(byte[] packet, Map<Integer, Integer> answered) {
+        byte[] wire = Arrays.copyOf(packet, InboundProbe.MAX_IP_PACKET);
+        byte[] clear = wire.clone();
+        int length = protection == null ? packet.length : protection.open(wire, 0, packet.length, clear);
         PmtudPacket reply = new PmtudPacket();
         if (reply.decode(clear, sizes.saltBytes(), length)
                 && PacketHeader.type(clear, sizes.saltBytes()) == PacketHeader.PMTUD_REPLY) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.config.LinkParameters;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
@@ -17,17 +18,14 @@ import org.quorate.management.ValueFormat;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.conf.NodeAddition;
-import org.quorate.management.host.ClusterNotice;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.RingEngine;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.management.spi.FileAccess;
 
 /** The cluster's end of a join. */
 public final class Reception {
@@ -37,24 +35,28 @@ public final class Reception {
             .optional("guests", ValueFormat.TEXT)
             .required("attempt", ValueFormat.NODE);
 
+    private final Machine machine;
+    private final EtcPve etcPve;
     private final Operator operator;
 
-    public Reception(Operator operator) {
+    public Reception(Machine machine, Operator operator) {
+        this.machine = machine;
+        this.etcPve = machine.etcPve();
         this.operator = operator;
     }
 
     /** The original's way, in which the votes count at once (spec 70 §1.6). */
     public JsonNode addNode(Given given) throws IOException {
-        EtcPve.requireQuorum();
-        try (ExclusiveLock _ = MachineLock.take(operator);
-                ConfChange change = ConfChange.begin(operator)) {
-            ListedNode node = NodeAddition.plan(EtcPve.conf(), given);
+        etcPve.requireQuorum();
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator);
+                ConfChange change = ConfChange.begin(machine, operator)) {
+            ListedNode node = NodeAddition.plan(etcPve.conf(), given);
             requireTurn("");
-            if (EtcPve.conf().node(node.name()).isPresent()) {
+            if (etcPve.conf().node(node.name()).isPresent()) {
                 operator.tell("forcing overwrite of configured node '" + node.name() + "'");
             }
-            EtcPve.makeNodeDirectories(node.name());
-            ClusterNotice.log("adding node " + node.name() + " to cluster", operator);
+            etcPve.makeNodeDirectories(node.name());
+            machine.logToCluster("adding node " + node.name() + " to cluster", operator);
             return welcome(change.publish(conf -> {
                 conf.put(node);
                 if (node.votes() == 0 && operator.wantsClassic()) {
@@ -68,12 +70,12 @@ public final class Reception {
     public JsonNode check(Given given) throws IOException {
         CheckTable table = new CheckTable();
         ObjectNode answer = ApiJson.object().set("checks", table.toJson());
-        String here = ThisMachine.name();
-        if (!EtcPve.isInCluster()) {
+        String here = machine.name();
+        if (!etcPve.isInCluster()) {
             table.fail("cluster", here + " is in no cluster", "run 'pvecm create NAME' there");
             return answer;
         }
-        boolean isQuorate = EtcPve.isQuorate();
+        boolean isQuorate = etcPve.isQuorate();
         table.check(
                 isQuorate,
                 "quorum",
@@ -88,7 +90,7 @@ public final class Reception {
         } catch (Refusal refusal) {
             table.fail("node list", refusal.text(), remedy(refusal.getMessage()));
         }
-        List<String> taken = EtcPve.guests(EtcPve.NODES).stream()
+        List<String> taken = etcPve.guests(EtcPve.NODES).stream()
                 .map(Reception::guestId)
                 .filter(Set.copyOf(List.of(given.text("guests").split(",")))::contains)
                 .toList();
@@ -105,12 +107,12 @@ public final class Reception {
         return String.valueOf(file.getFileName()).replace(".conf", "");
     }
 
-    private static void checkEntry(Given given, CheckTable table, ObjectNode answer) throws IOException {
+    private void checkEntry(Given given, CheckTable table, ObjectNode answer) throws IOException {
         ListedNode node = entry(given);
-        ClusterConf conf = EtcPve.conf();
+        ClusterConf conf = etcPve.conf();
         conf.put(node);
         ObjectNode links = answer.putObject("links");
-        for (LinkParameters link : ThisMachine.configuration(conf).knet().links()) {
+        for (LinkParameters link : machine.configuration(conf).knet().links()) {
             links.putObject("link" + link.link())
                     .put("address", node.addresses().get(link.link()))
                     .put("port", link.port());
@@ -127,7 +129,7 @@ public final class Reception {
                     "the cluster has a QDevice, which counts on the number of nodes",
                     "run 'pvecm qdevice remove' there, and set it up anew if that number is even again");
         }
-        List<ListedNode> absent = RingEngine.absent(conf);
+        List<ListedNode> absent = machine.ring().absent(conf);
         ArrayNode members = answer.putArray("members");
         for (ListedNode other : conf.nodes()) {
             if (!other.name().equals(node.name())) {
@@ -150,12 +152,12 @@ public final class Reception {
                 : "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
     }
 
-    private static ListedNode entry(Given given) throws IOException {
-        ClusterConf conf = EtcPve.conf();
+    private ListedNode entry(Given given) throws IOException {
+        ClusterConf conf = etcPve.conf();
         String name = given.text("node");
         if (given.isOn("replace")) {
             ListedNode known = conf.requiredNode(name);
-            if (!RingEngine.absent(conf).contains(known)) {
+            if (!machine.ring().absent(conf).contains(known)) {
                 throw new Refusal(
                         "the node '" + name + "' is running; switch it off for good before another takes its place");
             }
@@ -168,59 +170,59 @@ public final class Reception {
     }
 
     /** An earlier try of the same node. */
-    private static Optional<Probation> abandoned(String name) throws IOException {
-        Optional<Probation> earlier = Probation.of(name);
-        return earlier.isPresent() && !earlier.get().isInRing() ? earlier : Optional.empty();
+    private Optional<Probation> abandoned(String name) throws IOException {
+        Optional<Probation> earlier = Probation.of(machine, name);
+        return earlier.isPresent() && !earlier.get().isInRing(machine) ? earlier : Optional.empty();
     }
 
     /** Lists the node without a vote, and hands out the key. */
     public JsonNode admit(Given given, String user) throws IOException {
-        try (ExclusiveLock _ = MachineLock.take(operator);
-                ConfChange change = ConfChange.begin(operator)) {
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator);
+                ConfChange change = ConfChange.begin(machine, operator)) {
             requireTurn(given.text("node"));
             ListedNode node = entry(given);
-            Invitation.claim(user, node.name());
+            Invitation.claim(machine, user, node.name());
             if (given.isOn("replace")) {
-                ClusterNotice.log("replacing node " + node.name(), operator);
-                return welcome(EtcPve.conf());
+                machine.logToCluster("replacing node " + node.name(), operator);
+                return welcome(etcPve.conf());
             }
             Optional<Probation> earlier = abandoned(node.name());
             if (earlier.isPresent()) {
-                earlier.get().cancel(change, operator);
+                earlier.get().cancel(machine, change, operator);
             }
-            ClusterNotice.log("adding node " + node.name() + " to cluster", operator);
-            new Probation(node.name(), node.votes(), user, given.text("attempt")).begin();
+            machine.logToCluster("adding node " + node.name() + " to cluster", operator);
+            new Probation(node.name(), node.votes(), user, given.text("attempt")).begin(machine);
             return welcome(change.publish(conf -> conf.put(node.withVotes(0))));
         }
     }
 
     /** Takes back what {@link #admit} has done in this attempt, if anything. */
     public void withdraw(String attempt) throws IOException {
-        try (ExclusiveLock _ = MachineLock.take(operator);
-                ConfChange change = ConfChange.begin(operator)) {
+        try (FileAccess.Lock _ = MachineLock.take(machine, operator);
+                ConfChange change = ConfChange.begin(machine, operator)) {
             Optional<Probation> probation =
-                    Probation.current().filter(one -> one.attempt().equals(attempt));
+                    Probation.current(machine).filter(one -> one.attempt().equals(attempt));
             if (probation.isPresent()) {
-                probation.get().cancel(change, operator);
+                probation.get().cancel(machine, change, operator);
             }
         }
     }
 
-    private static void requireTurn(String node) throws IOException {
+    private void requireTurn(String node) throws IOException {
         Optional<Probation> other =
-                Probation.current().filter(probation -> !probation.node().equals(node));
+                Probation.current(machine).filter(probation -> !probation.node().equals(node));
         if (other.isPresent()) {
             throw new Refusal(Refusal.Kind.BUSY, "node '" + other.get().node() + "' is joining");
         }
     }
 
-    private static JsonNode welcome(ClusterConf conf) throws IOException {
-        byte[] key = FileTrees.bytes(ThisMachine.AUTHKEY);
+    private JsonNode welcome(ClusterConf conf) throws IOException {
+        byte[] key = machine.files().bytes(StandardPaths.AUTHKEY);
         ObjectNode answer = ApiJson.object()
                 .put("corosync_authkey", ApiJson.asText(key))
                 .put("authkey_sha256", Secrets.sha256(key))
                 .put("corosync_conf", ApiJson.asText(conf.toBytes()));
-        NodeAddition.warnings(conf, ThisMachine::resolve).forEach(answer.putArray("warnings")::add);
+        NodeAddition.warnings(conf, machine::resolve).forEach(answer.putArray("warnings")::add);
         return answer;
     }
 }

@@ -2,16 +2,12 @@ package org.quorate.management.keys;
 
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.ThisMachine;
 import org.quorate.management.host.TreeLock;
+import org.quorate.management.spi.FileAccess;
 import org.quorate.management.x509.CertificateIssuer;
 import org.quorate.management.x509.KeySource;
 import org.quorate.management.x509.Pem;
@@ -49,26 +45,26 @@ public final class Certificates {
     private static final int NODE_DAYS = 730;
     private static final int LEAST_DAYS_LEFT = 14;
 
-    private final Operator operator;
-    private final SecureRandom random = new SecureRandom();
-    private final KeySource keys = KeySource.of(random);
+    private final Machine machine;
+    private final FileAccess files;
 
-    public Certificates(Operator operator) {
-        this.operator = operator;
+    public Certificates(Machine machine) {
+        this.machine = machine;
+        this.files = machine.files();
     }
 
     /** The certificate that a node shows on port 8006: the operator's own, if there is one. Its key is beside it. */
-    public static Path served(String node) {
+    public Path served(String node) throws IOException {
         Path own = EtcPve.NODES.resolve(node).resolve("pveproxy-ssl.pem");
-        return Files.exists(own) ? own : own.resolveSibling("pve-ssl.pem");
+        return files.exists(own) ? own : own.resolveSibling("pve-ssl.pem");
     }
 
     public static Path keyOf(Path certificate) {
         return Path.of(certificate.toString().replaceFirst("\\.pem$", ".key"));
     }
 
-    public static String fingerprint(String node) throws IOException {
-        List<X509Certificate> chain = Pem.certificates(FileTrees.bytes(served(node)));
+    public String fingerprint(String node) throws IOException {
+        List<X509Certificate> chain = Pem.certificates(files.bytes(served(node)));
         if (chain.isEmpty()) {
             throw new Refusal(served(node) + " is missing or damaged; run 'pvecm updatecerts' on " + node);
         }
@@ -91,19 +87,19 @@ public final class Certificates {
      *
      * @param force makes this node's certificate in any case
      */
-    public void update(boolean force) throws IOException {
-        String node = ThisMachine.name();
-        EtcPve.makeNodeDirectories(node);
-        try (TreeLock _ = TreeLock.take("authkey", operator)) {
-            ensureTicketKeys();
-            ensureKey(WWW_KEY, KeySource.Type.RSA_2048);
-            KeyPair caKey = ensureKey(CA_KEY, KeySource.Type.RSA_4096);
-            X509Certificate authority = ensureAuthority(caKey);
+    public void update(boolean force, Operator operator) throws IOException {
+        String node = machine.name();
+        machine.etcPve().makeNodeDirectories(node);
+        try (TreeLock _ = TreeLock.take(machine, "authkey", operator)) {
+            ensureTicketKeys(operator);
+            ensureKey(WWW_KEY, KeySource.Type.RSA_2048, operator);
+            KeyPair caKey = ensureKey(CA_KEY, KeySource.Type.RSA_4096, operator);
+            X509Certificate authority = ensureAuthority(caKey, operator);
             Path file = EtcPve.NODES.resolve(node).resolve("pve-ssl.pem");
-            KeyPair key = ensureKey(keyOf(file), KeySource.Type.RSA_2048);
+            KeyPair key = ensureKey(keyOf(file), KeySource.Type.RSA_2048, operator);
             X509Certificate present = fitting(file, key);
             if (force || present == null || isStale(present, authority)) {
-                EtcPve.write(file, Pem.of(issue(node, key, authority, caKey)));
+                machine.etcPve().write(file, Pem.of(issue(node, key, authority, caKey)));
             }
         } catch (GeneralSecurityException e) {
             throw new Refusal("cannot sign a certificate with " + CA_KEY + ": " + e.getMessage());
@@ -111,58 +107,65 @@ public final class Certificates {
     }
 
     /** Ends all logins, and the power of a removed node to make some. */
-    public void replaceTicketKey() throws IOException {
-        try (TreeLock _ = TreeLock.take("authkey", operator)) {
-            EtcPve.write(
-                    TICKET_KEY, Pem.of(keys.generate(KeySource.Type.RSA_2048).getPrivate()));
-            ensureTicketKeys();
+    public void replaceTicketKey(Operator operator) throws IOException {
+        try (TreeLock _ = TreeLock.take(machine, "authkey", operator)) {
+            machine.etcPve()
+                    .write(
+                            TICKET_KEY,
+                            Pem.of(machine.keys()
+                                    .generate(KeySource.Type.RSA_2048)
+                                    .getPrivate()));
+            ensureTicketKeys(operator);
         }
     }
 
-    private void ensureTicketKeys() throws IOException {
-        byte[] half = Pem.of(ensureKey(TICKET_KEY, KeySource.Type.RSA_2048).getPublic());
-        if (!Arrays.equals(half, FileTrees.bytes(TICKET_PUBLIC_KEY))) {
-            EtcPve.write(TICKET_PUBLIC_KEY, half);
+    private void ensureTicketKeys(Operator operator) throws IOException {
+        byte[] half =
+                Pem.of(ensureKey(TICKET_KEY, KeySource.Type.RSA_2048, operator).getPublic());
+        if (!Arrays.equals(half, files.bytes(TICKET_PUBLIC_KEY))) {
+            machine.etcPve().write(TICKET_PUBLIC_KEY, half);
         }
     }
 
-    private KeyPair ensureKey(Path file, KeySource.Type type) throws IOException {
-        Optional<KeyPair> present = PrivateKeys.readPair(FileTrees.bytes(file));
+    private KeyPair ensureKey(Path file, KeySource.Type type, Operator operator) throws IOException {
+        Optional<KeyPair> present = PrivateKeys.readPair(files.bytes(file));
         if (present.isPresent()) {
             return present.get();
         }
-        KeyPair key = keys.generate(type);
-        keepAside(file, "is empty or damaged");
-        EtcPve.write(file, Pem.of(key.getPrivate()));
+        KeyPair key = machine.keys().generate(type);
+        keepAside(file, "is empty or damaged", operator);
+        machine.etcPve().write(file, Pem.of(key.getPrivate()));
         return key;
     }
 
-    private X509Certificate ensureAuthority(KeyPair key) throws IOException, GeneralSecurityException {
+    private X509Certificate ensureAuthority(KeyPair key, Operator operator)
+            throws IOException, GeneralSecurityException {
         X509Certificate present = fitting(CA, key);
         if (present != null) {
             return present;
         }
         X509Certificate made = issuer().ca(key);
-        keepAside(CA, "does not fit its key, so the other nodes need 'pvecm updatecerts', too");
-        EtcPve.write(CA, Pem.of(made));
+        keepAside(CA, "does not fit its key, so the other nodes need 'pvecm updatecerts', too", operator);
+        machine.etcPve().write(CA, Pem.of(made));
         return made;
     }
 
     /** The issuer is created on demand, because that loads Bouncy Castle. */
     private CertificateIssuer issuer() {
-        return new CertificateIssuer(InstantSource.system(), random);
+        return new CertificateIssuer(machine.time(), machine.random()::nextLong);
     }
 
-    private void keepAside(Path file, String fault) throws IOException {
-        if (Files.exists(file)) {
-            Path kept = DAMAGED.resolve(file.getFileName() + "." + Instant.now().getEpochSecond());
-            EtcPve.write(kept, Files.readAllBytes(file));
+    private void keepAside(Path file, String fault, Operator operator) throws IOException {
+        if (files.exists(file)) {
+            Path kept = DAMAGED.resolve(
+                    file.getFileName() + "." + machine.time().instant().getEpochSecond());
+            machine.etcPve().write(kept, files.read(file));
             operator.warn(file + " " + fault + "; it is made anew, and kept as " + kept);
         }
     }
 
-    private static @Nullable X509Certificate fitting(Path certificate, KeyPair key) throws IOException {
-        List<X509Certificate> chain = Pem.certificates(FileTrees.bytes(certificate));
+    private @Nullable X509Certificate fitting(Path certificate, KeyPair key) throws IOException {
+        List<X509Certificate> chain = Pem.certificates(files.bytes(certificate));
         return !chain.isEmpty()
                         && Arrays.equals(
                                 chain.getFirst().getPublicKey().getEncoded(),
@@ -172,14 +175,15 @@ public final class Certificates {
     }
 
     /** Never one that the operator got from another authority. */
-    private static boolean isStale(X509Certificate present, X509Certificate authority) {
+    private boolean isStale(X509Certificate present, X509Certificate authority) {
         return present.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION)
                 && (!present.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
                         || daysLeft(present) < LEAST_DAYS_LEFT);
     }
 
-    private static long daysLeft(X509Certificate certificate) {
-        return Duration.between(Instant.now(), certificate.getNotAfter().toInstant())
+    private long daysLeft(X509Certificate certificate) {
+        return Duration.between(
+                        machine.time().instant(), certificate.getNotAfter().toInstant())
                 .toDays();
     }
 
@@ -189,12 +193,12 @@ public final class Certificates {
             throw new Refusal("CA expires in less than 2 weeks, unable to generate certificate.");
         }
         Matcher search = Pattern.compile("(?m)^(?:search|domain)[ \t]+([a-zA-Z0-9][a-zA-Z0-9.-]*[a-zA-Z0-9])")
-                .matcher(FileTrees.text(Path.of("/etc/resolv.conf")));
+                .matcher(files.text(Path.of("/etc/resolv.conf")));
         String full = search.find() ? node + '.' + search.group(1) : node;
-        BigInteger serial = SerialFile.next(FileTrees.text(SERIAL));
-        EtcPve.write(SERIAL, SerialFile.text(serial));
+        BigInteger serial = SerialFile.next(files.text(SERIAL));
+        machine.etcPve().write(SERIAL, SerialFile.text(serial));
         return issuer().node(
-                        new CertificateIssuer.NodeNames(node, full, ThisMachine.address()),
+                        new CertificateIssuer.NodeNames(node, full, machine.address()),
                         key.getPublic(),
                         serial,
                         Duration.ofDays(Math.min(daysLeft(authority) - 2, NODE_DAYS)),

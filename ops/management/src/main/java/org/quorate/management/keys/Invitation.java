@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -16,8 +14,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 
 /**
  * Lets one node join for a while, without root's password. The tree has only a hash of the secret, as the name of a file with the end of its time
@@ -33,23 +30,26 @@ public record Invitation(String host, String fingerprint, String secret) {
     private static final String PREFIX = "quorate1.";
 
     /** From this node. */
-    public static Invitation issue(Duration life) throws IOException {
-        ClusterConf _ = EtcPve.requireCluster();
-        EtcPve.requireQuorum();
-        if (ThisMachine.hasPveproxy()) {
+    public static Invitation issue(Machine machine, Duration life) throws IOException {
+        ClusterConf _ = machine.etcPve().requireCluster();
+        machine.etcPve().requireQuorum();
+        if (machine.hasPveproxy()) {
             throw new Refusal("port 8006 is pveproxy's here, which knows no invitations; use 'pvecm add "
-                    + ThisMachine.address() + "'");
+                    + machine.address() + "'");
         }
-        for (Path old : FileTrees.files(DIRECTORY)) {
-            if (!isOpen(old.getFileName() + REALM)) {
-                Files.deleteIfExists(old);
+        for (Path old : machine.files().filesBelow(DIRECTORY)) {
+            if (!isOpen(machine, old.getFileName() + REALM)) {
+                machine.files().deleteIfExists(old);
             }
         }
         Invitation invitation = new Invitation(
-                ThisMachine.address().toString(), Certificates.fingerprint(ThisMachine.name()), Secrets.word());
-        EtcPve.write(
-                file(userOf(invitation.secret)),
-                Long.toString(Instant.now().plus(life).getEpochSecond()));
+                machine.address().toString(),
+                new Certificates(machine).fingerprint(machine.name()),
+                Secrets.word(machine.random()));
+        machine.etcPve()
+                .write(
+                        file(userOf(invitation.secret)),
+                        Long.toString(machine.time().instant().plus(life).getEpochSecond()));
         return invitation;
     }
 
@@ -89,28 +89,28 @@ public record Invitation(String host, String fingerprint, String secret) {
     }
 
     /** Whether it is there and has not expired. */
-    public static boolean isOpen(String user) throws IOException {
-        String end = isUser(user) ? FileTrees.text(file(user)).split(" ")[0] : "";
-        return end.matches("[0-9]{1,18}") && Instant.now().getEpochSecond() < Long.parseLong(end);
+    public static boolean isOpen(Machine machine, String user) throws IOException {
+        String end = isUser(user) ? machine.files().text(file(user)).split(" ")[0] : "";
+        return end.matches("[0-9]{1,18}") && machine.time().instant().getEpochSecond() < Long.parseLong(end);
     }
 
     /** From now on it is good for this node alone, which may try again. Nothing for other users. */
-    public static void claim(String user, String node) throws IOException {
+    public static void claim(Machine machine, String user, String node) throws IOException {
         if (isUser(user)) {
-            String[] words = FileTrees.text(file(user)).split(" ");
-            if (!isOpen(user) || (words.length > 1 && !words[1].equals(node))) {
+            String[] words = machine.files().text(file(user)).split(" ");
+            if (!isOpen(machine, user) || (words.length > 1 && !words[1].equals(node))) {
                 throw new Refusal(
                         Refusal.Kind.FORBIDDEN,
                         "the invitation has expired, or another node has used it; run 'pvecm invite' again");
             }
-            EtcPve.write(file(user), words[0] + ' ' + node);
+            machine.etcPve().write(file(user), words[0] + ' ' + node);
         }
     }
 
     /** The node has joined. */
-    public static void spend(String user) throws IOException {
+    public static void spend(Machine machine, String user) throws IOException {
         if (isUser(user)) {
-            Files.deleteIfExists(file(user));
+            machine.files().deleteIfExists(file(user));
         }
     }
 

@@ -5,27 +5,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.quorate.base.RandomSource;
 import org.quorate.management.Refusal;
 
 /** Random words, and proofs of knowing one. */
 public final class Secrets {
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private Secrets() {}
 
-    public static byte[] random(int length) {
+    public static byte[] random(RandomSource source, int length) {
         byte[] bytes = new byte[length];
-        RANDOM.nextBytes(bytes);
+        source.nextBytes(bytes, 0, length);
         return bytes;
     }
 
     /** 128 bits in hexadecimal. */
-    public static String word() {
-        return HexFormat.of().formatHex(random(16));
+    public static String word(RandomSource source) {
+        return HexFormat.of().formatHex(random(source, 16));
     }
 
     /** In hexadecimal. */

@@ -1,10 +1,7 @@
 package org.quorate.management.keys;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -16,10 +13,9 @@ import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.management.Operator;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.FileTrees;
-import org.quorate.management.host.Programs;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.host.TreeLock;
+import org.quorate.management.spi.FileAccess;
 
 /** Lets root of each node log in on all others (spec 70 §1.3, §1.10). For who has the {@link MachineLock}. */
 public final class SshKeys {
@@ -41,29 +37,30 @@ public final class SshKeys {
     private static final Pattern COPY =
             Pattern.compile("(?s)" + Pattern.quote(COPY_BEGIN) + "(.*)" + Pattern.quote(COPY_END));
 
-    private final Operator operator;
+    private final Machine machine;
+    private final FileAccess files;
 
-    public SshKeys(Operator operator) {
-        this.operator = operator;
+    public SshKeys(Machine machine) {
+        this.machine = machine;
+        this.files = machine.files();
     }
 
     /** Root's key and client settings. */
-    public static void prepareClient() throws IOException {
-        Files.createDirectories(
-                HOME, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        if (!Files.exists(IDENTITY)) {
-            Programs.must("ssh-keygen", "-q", "-t", "rsa", "-b", "4096", "-N", "", "-f", IDENTITY.toString());
+    public void prepareClient() throws IOException {
+        files.createPrivateDirectories(HOME);
+        if (!files.exists(IDENTITY)) {
+            machine.programs().must("ssh-keygen", "-q", "-t", "rsa", "-b", "4096", "-N", "", "-f", IDENTITY.toString());
         }
-        if (!Files.exists(HOME.resolve("config"))) {
-            FileTrees.replace(
+        if (!files.exists(HOME.resolve("config"))) {
+            files.replace(
                     HOME.resolve("config"),
                     "Ciphers aes128-ctr,aes192-ctr,aes256-ctr,aes128-gcm@openssh.com,aes256-gcm@openssh.com,chacha20-poly1305@openssh.com\n",
                     "rw-r-----");
         }
     }
 
-    public void permitRootLogin() throws IOException {
-        String settings = FileTrees.text(SSHD);
+    public void permitRootLogin(Operator operator) throws IOException {
+        String settings = files.text(SSHD);
         if (settings.isEmpty()
                 || Pattern.compile("(?m)^PermitRootLogin\\s+yes\\s*$")
                         .matcher(settings)
@@ -72,111 +69,106 @@ public final class SshKeys {
         }
         Matcher line = Pattern.compile("(?m)^#?PermitRootLogin.*$").matcher(settings);
         // not at the end, where it could fall into a Match block
-        FileTrees.replace(
+        files.replace(
                 SSHD,
                 line.find() ? line.replaceFirst("PermitRootLogin yes") : "PermitRootLogin yes\n" + settings,
                 "rw-r--r--");
         operator.advise("set 'PermitRootLogin yes' in " + SSHD + ", as Proxmox VE does");
-        if (!Programs.succeeds("systemctl", "try-reload-or-restart", "sshd")) {
+        if (!machine.programs().succeeds("systemctl", "try-reload-or-restart", "sshd")) {
             operator.warn("sshd was not reloaded; see 'systemctl status sshd'");
         }
     }
 
     /** Who may log in as root here at present. */
-    public static String authorized() throws IOException {
-        Matcher copy = COPY.matcher(FileTrees.text(FALLBACK));
+    public String authorized() throws IOException {
+        Matcher copy = COPY.matcher(files.text(FALLBACK));
         // a tree that was lost must not take the last copy with it
-        return !Files.exists(AUTHORIZED) && copy.find() ? copy.group(1) : FileTrees.text(AUTHORIZED);
+        return !files.exists(AUTHORIZED) && copy.find() ? copy.group(1) : files.text(AUTHORIZED);
     }
 
     /** Puts the keys that root has let in, these, and root's own into the cluster's list, and makes that list root's. */
-    public void share(String more) throws IOException {
+    public void share(String more, Operator operator) throws IOException {
         prepareClient();
-        try (TreeLock _ = lock()) {
-            merge(SHARED, String.join("\n", authorized(), more, ownKey(ThisMachine.name())));
+        try (TreeLock _ = lock(operator)) {
+            merge(SHARED, String.join("\n", authorized(), more, ownKey(machine.name())));
         }
         link(AUTHORIZED, SHARED);
         keepCopy();
     }
 
     /** With the node's name for a comment, by which {@link #forget} finds it. */
-    private static String ownKey(String node) throws IOException {
-        String[] words = FileTrees.text(OWN_KEY).strip().split("\\s+");
+    private String ownKey(String node) throws IOException {
+        String[] words = files.text(OWN_KEY).strip().split("\\s+");
         return words.length < 2 ? "" : words[0] + ' ' + words[1] + " root@" + node;
     }
 
     /** So that root is not locked out while the file system is stopped. Needs no lock but the machine's. */
-    public static void keepCopy() throws IOException {
+    public void keepCopy() throws IOException {
         String wanted = wantedCopy();
         if (wanted != null) {
-            FileTrees.replace(FALLBACK, wanted, "rw-------");
+            files.replace(FALLBACK, wanted, "rw-------");
         }
     }
 
     /** What {@link #keepCopy} would write; {@code null} if nothing. */
-    public static @Nullable String wantedCopy() throws IOException {
-        boolean isShared = Files.isSymbolicLink(AUTHORIZED)
-                && Files.readSymbolicLink(AUTHORIZED).equals(SHARED);
-        if (isShared && !Files.exists(SHARED)) {
+    public @Nullable String wantedCopy() throws IOException {
+        boolean isShared =
+                files.isLink(AUTHORIZED) && files.readLink(AUTHORIZED).equals(SHARED);
+        if (isShared && !files.exists(SHARED)) {
             return null;
         }
-        String present = FileTrees.text(FALLBACK);
+        String present = files.text(FALLBACK);
         String wanted = COPY.matcher(present).replaceFirst("");
         if (isShared) {
-            wanted = COPY_BEGIN
-                    + SurrogateEscape.decode(Files.readAllBytes(SHARED)).strip()
-                    + '\n'
-                    + COPY_END
-                    + wanted;
+            wanted = COPY_BEGIN + SurrogateEscape.decode(files.read(SHARED)).strip() + '\n' + COPY_END + wanted;
         }
         return wanted.equals(present) ? null : wanted;
     }
 
     /** The file by which other nodes know this machine's sshd. */
-    public static void publishHostKey() throws IOException {
+    public void publishHostKey() throws IOException {
         String key = hostKey();
         if (!key.isEmpty()) {
-            EtcPve.write(
-                    EtcPve.NODES.resolve(ThisMachine.name()).resolve("ssh_known_hosts"),
-                    ThisMachine.name() + ' ' + key);
+            machine.etcPve()
+                    .write(EtcPve.NODES.resolve(machine.name()).resolve("ssh_known_hosts"), machine.name() + ' ' + key);
         }
     }
 
-    private static String hostKey() throws IOException {
+    private String hostKey() throws IOException {
         Matcher key =
-                Pattern.compile("(?m)^ssh-rsa \\S+").matcher(FileTrees.text(Path.of("/etc/ssh/ssh_host_rsa_key.pub")));
+                Pattern.compile("(?m)^ssh-rsa \\S+").matcher(files.text(Path.of("/etc/ssh/ssh_host_rsa_key.pub")));
         return key.find() ? key.group() : "";
     }
 
-    public static void shareKnownHosts() throws IOException {
+    public void shareKnownHosts() throws IOException {
         String key = hostKey();
         if (!key.isEmpty()) {
             merge(
                     SHARED_HOSTS,
                     String.join(
                             "\n",
-                            FileTrees.text(HOSTS),
-                            ThisMachine.name().toLowerCase(Locale.ROOT) + ' ' + key,
-                            ThisMachine.address() + " " + key));
+                            files.text(HOSTS),
+                            machine.name().toLowerCase(Locale.ROOT) + ' ' + key,
+                            machine.address() + " " + key));
             link(HOSTS, SHARED_HOSTS);
         }
     }
 
-    public static void unshareKnownHosts() throws IOException {
-        if (Files.isSymbolicLink(HOSTS)) {
-            String known = FileTrees.text(HOSTS);
-            Files.delete(HOSTS);
-            FileTrees.replace(HOSTS, known, "rw-r--r--");
+    public void unshareKnownHosts() throws IOException {
+        if (files.isLink(HOSTS)) {
+            String known = files.text(HOSTS);
+            files.delete(HOSTS);
+            files.replace(HOSTS, known, "rw-r--r--");
         }
     }
 
     /** Takes root's own key out under the name that this machine had, and no other. */
-    public void forgetFormerName(String name) throws IOException {
+    public void forgetFormerName(String name, Operator operator) throws IOException {
         String line = ownKey(name);
-        try (TreeLock _ = lock()) {
+        try (TreeLock _ = lock(operator)) {
             keep(
                     SHARED,
-                    FileTrees.text(SHARED)
+                    files.text(SHARED)
                             .lines()
                             .filter(other -> !other.equals(line))
                             .toList());
@@ -185,9 +177,9 @@ public final class SshKeys {
     }
 
     /** Takes the keys of a node's root and of its sshd out of the cluster's lists. */
-    public void forget(ListedNode node) throws IOException {
-        try (TreeLock _ = lock()) {
-            List<String> keys = FileTrees.text(SHARED).lines().toList();
+    public void forget(ListedNode node, Operator operator) throws IOException {
+        try (TreeLock _ = lock(operator)) {
+            List<String> keys = files.text(SHARED).lines().toList();
             List<String> others = withoutRootOf(node.name(), keys);
             keep(SHARED, others);
             if (others.size() < keys.size()) {
@@ -195,7 +187,7 @@ public final class SshKeys {
             }
             keep(
                     SHARED_HOSTS,
-                    FileTrees.text(SHARED_HOSTS)
+                    files.text(SHARED_HOSTS)
                             .lines()
                             .filter(line -> {
                                 String host = line.split(" ", 2)[0];
@@ -221,29 +213,30 @@ public final class SshKeys {
                 .toList();
     }
 
-    private TreeLock lock() throws IOException {
-        return TreeLock.take("file-priv_authorized_keys", operator);
+    private TreeLock lock(Operator operator) throws IOException {
+        return TreeLock.take(machine, "file-priv_authorized_keys", operator);
     }
 
-    private static void merge(Path file, String more) throws IOException {
+    private void merge(Path file, String more) throws IOException {
         keep(
                 file,
-                (FileTrees.text(file) + '\n' + more)
+                (files.text(file) + '\n' + more)
                         .lines()
                         .filter(line -> !line.isBlank())
                         .distinct()
                         .toList());
     }
 
-    private static void keep(Path file, List<String> lines) throws IOException {
-        if (!lines.equals(FileTrees.text(file).lines().toList())) {
-            EtcPve.write(file, lines.stream().map(line -> line + '\n').collect(Collectors.joining()));
+    private void keep(Path file, List<String> lines) throws IOException {
+        if (!lines.equals(files.text(file).lines().toList())) {
+            machine.etcPve().write(file, lines.stream().map(line -> line + '\n').collect(Collectors.joining()));
         }
     }
 
-    static void link(Path file, Path target) throws IOException {
+    void link(Path file, Path target) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".pvecm-link");
-        Files.deleteIfExists(next);
-        Files.move(Files.createSymbolicLink(next, target), file, StandardCopyOption.ATOMIC_MOVE);
+        files.deleteIfExists(next);
+        files.createLink(next, target);
+        files.rename(next, file);
     }
 }

@@ -1,13 +1,13 @@
 package org.quorate.management.keys;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.management.Refusal;
+import org.quorate.management.host.Machine;
 
 /** Proofs of a login that every node of the cluster accepts for two hours, and the tokens that go with changes (spec 70 §5). */
 public final class Tickets {
@@ -20,16 +20,16 @@ public final class Tickets {
     private static final Pattern FORM = Pattern.compile("(PVE:([^:]+):([0-9A-F]{8,12}))::([0-9a-f]{64})");
 
     private final byte[] key;
-    private final Clock clock;
+    private final InstantSource clock;
 
-    public Tickets(byte[] key, Clock clock) {
+    public Tickets(byte[] key, InstantSource clock) {
         this.key = key.clone();
         this.clock = clock;
     }
 
     /** With the key that the cluster has now. */
-    public static Tickets ofCluster() throws IOException {
-        return new Tickets(Files.readAllBytes(Certificates.TICKET_KEY), Clock.systemUTC());
+    public static Tickets ofCluster(Machine machine) throws IOException {
+        return new Tickets(machine.files().read(Certificates.TICKET_KEY), machine.time());
     }
 
     public String issue(String user) throws Refusal {

@@ -1,4 +1,4 @@
-package org.quorate.management.peer;
+package org.quorate.management.linux;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,6 +25,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.Refusal;
 import org.quorate.management.keys.Certificates;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.Peer;
 import org.quorate.posix.net.NameResolver;
 
 /** A node's port 8006. It is known by its certificate's fingerprint alone, and is sent nothing before that has been compared. */
@@ -33,9 +35,6 @@ public final class HttpsPeer implements Peer {
     public static final String PREFIX = "/api2/json";
     public static final String COOKIE = "PVEAuthCookie";
     public static final String CSRF_HEADER = "CSRFPreventionToken";
-
-    /** For an answer that waits for two locks and a reload. */
-    public static final int CHANGE_SECONDS = 180;
 
     private static final int CONNECT_MILLIS = 3000;
     private static final int HANDSHAKE_MILLIS = 10_000;
@@ -60,11 +59,11 @@ public final class HttpsPeer implements Peer {
         this.patienceSeconds = patienceSeconds;
     }
 
-    public static HttpsPeer anonymous(String host, String fingerprint, int patienceSeconds) {
+    private static HttpsPeer anonymous(String host, String fingerprint, int patienceSeconds) {
         return new HttpsPeer(host, fingerprint, "", "", patienceSeconds);
     }
 
-    public static HttpsPeer login(String host, String fingerprint, String user, String password) throws IOException {
+    static HttpsPeer login(String host, String fingerprint, String user, String password) throws IOException {
         JsonNode login = anonymous(host, fingerprint, 30)
                 .call("POST", "/access/ticket", Map.of("username", user, "password", password));
         if (login.path("NeedTFA").asBoolean()) {
@@ -79,7 +78,7 @@ public final class HttpsPeer implements Peer {
     }
 
     /** What whoever answers there shows. */
-    public static String fingerprintAt(String host) throws IOException {
+    static String fingerprintAt(String host) throws IOException {
         try (SSLSocket socket = (SSLSocket) sockets(null).createSocket()) {
             socket.connect(new InetSocketAddress(NameResolver.numeric(host), PORT), CONNECT_MILLIS);
             socket.setSoTimeout(HANDSHAKE_MILLIS);

@@ -1,4 +1,4 @@
-package org.quorate.management.host;
+package org.quorate.management.linux;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,20 +6,18 @@ import java.nio.ByteBuffer;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.libqb.IpcSettings;
 import org.quorate.ipc.message.MessageHeader;
-import org.quorate.management.Operator;
+import org.quorate.management.spi.ClusterLog;
 import org.quorate.posix.PosixException;
 
-/** A line in the cluster's log (spec 60 §7, spec 70 §3.10). */
-public final class ClusterNotice {
+/** Writes to the cluster log through the IPC service of pmxcfs. */
+final class PmxcfsLog implements ClusterLog {
     private static final int LOG_REQUEST = 7;
     private static final byte NOTICE = 5;
     private static final String USER = "root@pam\0";
     private static final String TAG = "pvecm\0";
 
-    private ClusterNotice() {}
-
-    /** A change does not fail for want of its line. */
-    public static void log(String message, Operator operator) {
+    @Override
+    public void notice(String message) throws PosixException {
         byte[] texts = (USER + TAG + message + '\0').getBytes(UTF_8);
         byte[] request = MessageHeader.request(LOG_REQUEST, MessageHeader.REQUEST_BYTES + 3 + texts.length);
         ByteBuffer.wrap(request)
@@ -33,8 +31,6 @@ public final class ClusterNotice {
             if (length < 0) {
                 throw new PosixException("pve2", -length);
             }
-        } catch (PosixException e) {
-            operator.warn("writing cluster log failed: " + e.getMessage());
         }
     }
 }

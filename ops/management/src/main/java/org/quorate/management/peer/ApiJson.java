@@ -49,7 +49,7 @@ public final class ApiJson {
     }
 
     /** @param reason stands in for a message that the answer lacks */
-    static JsonNode data(int status, String reason, JsonNode answer) throws Refusal {
+    public static JsonNode data(int status, String reason, JsonNode answer) throws Refusal {
         if (status == HttpURLConnection.HTTP_OK && answer.has("data")) {
             return answer.get("data");
         }

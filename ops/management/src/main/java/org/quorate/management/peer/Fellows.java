@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ListedNode;
+import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Tickets;
 
@@ -12,20 +13,25 @@ import org.quorate.management.keys.Tickets;
 public final class Fellows {
     public static final int QUESTION_SECONDS = 10;
 
-    private Fellows() {}
+    private final Machine machine;
+
+    public Fellows(Machine machine) {
+        this.machine = machine;
+    }
 
     /** At the first of its addresses that answers. */
-    public static JsonNode call(
+    public JsonNode call(
             ListedNode node, int patienceSeconds, String method, String path, Map<String, String> parameters)
             throws IOException {
-        Tickets tickets = Tickets.ofCluster();
+        Tickets tickets = Tickets.ofCluster(machine);
         String ticket = tickets.issue(Tickets.ROOT);
         IOException silence = new IOException(node.name() + " has no address");
         for (String address : node.addresses().values()) {
             try {
-                return new HttpsPeer(
+                return machine.https()
+                        .withTicket(
                                 address,
-                                Certificates.fingerprint(node.name()),
+                                new Certificates(machine).fingerprint(node.name()),
                                 ticket,
                                 tickets.csrfToken(ticket),
                                 patienceSeconds)

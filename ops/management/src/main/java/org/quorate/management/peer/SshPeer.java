@@ -6,34 +6,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Programs;
-import org.quorate.management.host.ThisMachine;
+import org.quorate.management.host.Machine;
 import org.quorate.management.keys.SshKeys;
+import org.quorate.management.spi.Peer;
 
 /** A node by root's ssh (spec 70 §1.4.3). The original's requests become its commands; Quorate's own go to {@code pvecm api}. */
 public final class SshPeer implements Peer {
     private static final String NODES = "/cluster/config/nodes/";
 
+    private final Machine machine;
     private final String host;
 
-    SshPeer(String host) {
+    /** Creates a peer at which root can log in already. */
+    public SshPeer(Machine machine, String host) {
+        this.machine = machine;
         this.host = host;
     }
 
     /** ssh itself asks for what it needs. */
-    public static SshPeer login(String host) throws IOException {
-        SshKeys.prepareClient();
-        Process copy = Subprocess.builder(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
-                .inheritIO()
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        if (Programs.await(copy) != 0) {
+    public static SshPeer login(Machine machine, String host) throws IOException {
+        new SshKeys(machine).prepareClient();
+        if (machine.programs().runAtTerminal(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
+                != 0) {
             throw new Refusal("unable to copy ssh ID");
         }
-        return new SshPeer(host);
+        return new SshPeer(machine, host);
     }
 
     @Override
@@ -47,11 +48,11 @@ public final class SshPeer implements Peer {
             parameters.forEach((name, value) -> words.addAll(List.of("--" + name, value)));
             byte[] _ = output(words);
             return ApiJson.object()
-                    .put("corosync_authkey", ApiJson.asText(output(List.of("cat", ThisMachine.AUTHKEY.toString()))))
+                    .put("corosync_authkey", ApiJson.asText(output(List.of("cat", StandardPaths.AUTHKEY.toString()))))
                     .put("corosync_conf", ApiJson.asText(output(List.of("cat", EtcPve.COROSYNC_CONF.toString()))));
         }
-        Subprocess.Ending ending = Programs.run(
-                ApiJson.MAPPER.writeValueAsBytes(parameters), remote(List.of("pvecm", "api", method, path)));
+        Subprocess.Ending ending = machine.programs()
+                .run(ApiJson.MAPPER.writeValueAsBytes(parameters), remote(List.of("pvecm", "api", method, path)));
         if (ending.status() != 0) {
             throw ending.errors().contains("unknown command")
                     ? new Refusal(Refusal.Kind.UNKNOWN_REQUEST, host + " has the original's pvecm")
@@ -65,7 +66,7 @@ public final class SshPeer implements Peer {
     }
 
     private byte[] output(List<String> words) throws IOException {
-        return Programs.output(new byte[0], remote(words).toArray(String[]::new));
+        return machine.programs().output(new byte[0], remote(words).toArray(String[]::new));
     }
 
     private List<String> remote(List<String> words) {

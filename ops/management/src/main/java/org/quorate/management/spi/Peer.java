@@ -1,11 +1,15 @@
-package org.quorate.management.peer;
+package org.quorate.management.spi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Map;
+import org.quorate.management.Refusal;
 
 /** Another node's API. */
 public interface Peer {
+    /** The timeout for an answer that waits for two locks and a reload. */
+    int CHANGE_SECONDS = 180;
+
     /**
      * Returns the data of the answer.
      *
@@ -14,18 +18,6 @@ public interface Peer {
      */
     JsonNode call(String method, String path, Map<String, String> parameters) throws IOException;
 
-    /** All that {@link #restore} needs to go on in another process, a login too. */
+    /** Returns what another process needs to continue with this peer, including the login. */
     JsonNode save();
-
-    static Peer restore(JsonNode saved) {
-        String host = saved.path("host").asText();
-        return saved.has("ticket")
-                ? new HttpsPeer(
-                        host,
-                        saved.path("fingerprint").asText(),
-                        saved.path("ticket").asText(),
-                        saved.path("csrf").asText(),
-                        HttpsPeer.CHANGE_SECONDS)
-                : new SshPeer(host);
-    }
 }

@@ -1,21 +1,23 @@
-package org.quorate.management.host;
+package org.quorate.management.spi;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.quorate.host.Subprocess;
 import org.quorate.management.Refusal;
 
-/** Runs the machine's programs, never through a shell. */
-public final class Programs {
-    private Programs() {}
+/** Runs the programs of a machine, such as {@code systemctl} and {@code ssh}, never through a shell. */
+public interface Programs {
+    Subprocess.Ending run(byte[] input, List<String> words) throws IOException;
 
-    public static Subprocess.Ending run(byte[] input, List<String> words) throws IOException {
-        return Subprocess.run(Subprocess.builder(words), input);
-    }
+    /** Runs a program that may prompt the operator, discards its standard output, and returns its exit status. */
+    int runAtTerminal(List<String> words) throws IOException;
 
-    /** What it prints, if it succeeds. */
-    public static byte[] output(byte[] input, String... words) throws IOException {
+    /** Writes the standard output of a program durably to a gzip file, and returns its exit status. */
+    int runIntoGzip(List<String> words, Path file) throws IOException;
+
+    /** Returns the standard output of a program, and throws unless it exits with 0. */
+    default byte[] output(byte[] input, String... words) throws IOException {
         Subprocess.Ending ending = run(input, List.of(words));
         if (ending.status() != 0) {
             throw new Refusal("command '" + String.join(" ", words) + "' failed: exit code " + ending.status()
@@ -24,20 +26,11 @@ public final class Programs {
         return ending.output();
     }
 
-    public static void must(String... words) throws IOException {
+    default void must(String... words) throws IOException {
         byte[] _ = output(new byte[0], words);
     }
 
-    public static boolean succeeds(String... words) throws IOException {
+    default boolean succeeds(String... words) throws IOException {
         return run(new byte[0], List.of(words)).status() == 0;
-    }
-
-    public static int await(Process process) throws InterruptedIOException {
-        try {
-            return process.waitFor();
-        } catch (InterruptedException e) {
-            process.destroy();
-            throw Waiting.interrupted();
-        }
     }
 }

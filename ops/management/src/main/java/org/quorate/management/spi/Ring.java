@@ -1,62 +1,57 @@
-package org.quorate.management.host;
+package org.quorate.management.spi;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.IntFunction;
-import org.quorate.client.Cluster;
-import org.quorate.client.ClusterException;
-import org.quorate.client.ConnectOptions;
-import org.quorate.client.ReconnectPolicy;
+import java.util.Map;
 import org.quorate.client.VoteInfo;
-import org.quorate.config.cmap.CmapValue;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 
-/** The machine's cluster engine, Quorate's or corosync. Each question has a connection of its own, as the engine is restarted in between. */
-public final class RingEngine {
-    private static final ConnectOptions OPTIONS =
-            ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER).withCallTimeout(Duration.ofSeconds(15));
+/** The corosync of a machine, Quorate's or the original. Every call throws a {@link Refusal} if it does not run or does not answer. */
+public interface Ring {
+    int localNode() throws Refusal;
 
-    private RingEngine() {}
+    boolean isQuorate() throws Refusal;
 
-    public static <T> T ask(Function<Cluster, T> question) throws Refusal {
-        try (Cluster cluster = Cluster.connect(OPTIONS)) {
-            return question.apply(cluster);
-        } catch (ClusterException e) {
-            throw new Refusal("corosync: " + e.getMessage());
-        }
-    }
+    /** Returns the ids of the nodes in its ring. */
+    List<Integer> members() throws Refusal;
 
-    public static void tell(Consumer<Cluster> order) throws Refusal {
-        boolean _ = ask(cluster -> {
-            order.accept(cluster);
-            return true;
-        });
-    }
+    /** Returns the votes as this node counts them. */
+    VoteInfo votes() throws Refusal;
 
-    public static boolean isRunning() {
+    /** Returns what votequorum knows of each of the {@link #members}. */
+    List<VoteInfo> memberVotes() throws Refusal;
+
+    /** Returns the numbers of the connected links for each of the {@link #members}. */
+    Map<Integer, List<Integer>> connectedLinks() throws Refusal;
+
+    /** Returns the {@code config_version} that it runs with. */
+    long version() throws Refusal;
+
+    /** Changes the votes of a node until the next reload. */
+    void setVotes(int node, int votes) throws Refusal;
+
+    /** Changes the expected votes until the next reload. */
+    void setExpectedVotes(int votes) throws Refusal;
+
+    /** Makes the corosync of another node exit. */
+    void kill(int node, String reason) throws Refusal;
+
+    default boolean isRunning() {
         try {
-            return ask(Cluster::localNode) != 0;
+            return localNode() != 0;
         } catch (Refusal silent) {
             return false;
         }
     }
 
     /** Whether it runs without quorum. The mount says so too, but only when the file system has heard of it. */
-    public static boolean lacksQuorum() throws Refusal {
-        return isRunning() && !ask(cluster -> cluster.quorum().quorate());
-    }
-
-    /** The ids of the nodes in its ring. */
-    public static List<Integer> members() throws Refusal {
-        return ask(cluster -> cluster.quorum().nodes());
+    default boolean lacksQuorum() throws Refusal {
+        return isRunning() && !isQuorate();
     }
 
     /** The listed nodes that are not in its ring. */
-    public static List<ListedNode> absent(ClusterConf conf) throws Refusal {
+    default List<ListedNode> absent(ClusterConf conf) throws Refusal {
         return without(conf, members());
     }
 
@@ -64,16 +59,15 @@ public final class RingEngine {
      * The listed nodes whose votes it does not count; use this together with numbers of votes. While a new ring synchronises, which a
      * quorum device can prolong, votes are those of the new ring but {@link #members} are those of the old one.
      */
-    public static List<ListedNode> notCounted(ClusterConf conf) throws Refusal {
-        return without(
-                conf,
-                ask(cluster -> counted(
-                        cluster.quorum().nodes(), id -> cluster.votes().of(id).state())));
+    default List<ListedNode> notCounted(ClusterConf conf) throws Refusal {
+        return without(conf, counted(memberVotes()));
     }
 
-    static List<Integer> counted(List<Integer> members, IntFunction<VoteInfo.State> state) {
+    /** Returns the ids of the nodes whose votes count. */
+    static List<Integer> counted(List<VoteInfo> members) {
         return members.stream()
-                .filter(id -> state.apply(id) == VoteInfo.State.MEMBER)
+                .filter(node -> node.state() == VoteInfo.State.MEMBER)
+                .map(VoteInfo::nodeId)
                 .toList();
     }
 
@@ -81,13 +75,5 @@ public final class RingEngine {
         return conf.nodes().stream()
                 .filter(node -> !members.contains(node.id()))
                 .toList();
-    }
-
-    /** The {@code config_version} that it runs with. */
-    public static long version() throws Refusal {
-        return ask(cluster -> cluster.configuration()
-                .get("totem.config_version")
-                .map(CmapValue::asLong)
-                .orElse(0L));
     }
 }

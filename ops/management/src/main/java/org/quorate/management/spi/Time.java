@@ -1,45 +1,34 @@
-package org.quorate.management.host;
+package org.quorate.management.spi;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
-/** Waiting with an end. */
-public final class Waiting {
-    private static final Duration LOOK_EVERY = Duration.ofMillis(100);
-
-    /** What is waited for. */
+/** The clocks of a machine, and waiting by them. */
+public interface Time extends InstantSource {
+    /** A condition that is waited for. */
     @FunctionalInterface
-    public interface Goal {
+    interface Goal {
         boolean isReached() throws IOException;
     }
 
-    private Waiting() {}
+    /** Returns the monotonic clock, whose origin is arbitrary. */
+    long nanoTime();
 
-    /** Whether it was reached in time. */
-    public static boolean upTo(int seconds, Goal goal) throws IOException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    /** Sleeps. An interrupted thread stays interrupted, so that code which retries after a failure meets the interrupt again. */
+    void pause(Duration time) throws InterruptedIOException;
+
+    /** Tests the goal every 100 ms, and returns whether it was reached in time. */
+    default boolean upTo(int seconds, Goal goal) throws IOException {
+        long end = nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!goal.isReached()) {
-            if (System.nanoTime() - end > 0) {
+            if (nanoTime() - end > 0) {
                 return false;
             }
-            pause(LOOK_EVERY);
+            pause(Duration.ofMillis(100));
         }
         return true;
-    }
-
-    public static void pause(Duration time) throws InterruptedIOException {
-        try {
-            Thread.sleep(time);
-        } catch (InterruptedException e) {
-            throw interrupted();
-        }
-    }
-
-    /** The thread stays interrupted, so that whoever takes this for a passing failure meets it again. */
-    static InterruptedIOException interrupted() {
-        Thread.currentThread().interrupt();
-        return new InterruptedIOException("interrupted");
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.management.linux.LinuxMachine;
 
 /** A command never takes, renews or removes a lock that is somebody else's. */
 class TreeLockTest {
@@ -106,7 +107,7 @@ class TreeLockTest {
     private Path run;
 
     private TreeLock command() {
-        return new TreeLock("id", directory, run.resolve("note"), line -> {});
+        return new TreeLock(LinuxMachine.INSTANCE.files(), "id", directory, run.resolve("note"), line -> {});
     }
 
     private TreeLock held() throws IOException {

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.base.RandomSource;
 import org.quorate.management.Refusal;
 
 class CredentialsTest {
@@ -44,7 +45,7 @@ class CredentialsTest {
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.1", "fd00::1"})
     void anInvitationIsReadOnlyAsAWhole(String host) throws Refusal {
-        Invitation invitation = new Invitation(host, "0B:".repeat(31) + "FF", Secrets.word());
+        Invitation invitation = new Invitation(host, "0B:".repeat(31) + "FF", Secrets.word(RandomSource.seeded(1)));
         String text = invitation.text();
         assertThat(Invitation.parse(text)).isEqualTo(invitation);
         assertThatThrownBy(() -> Invitation.parse(text.substring(0, text.length() - 1)))

@@ -1,19 +1,23 @@
-package org.quorate.management.host;
+package org.quorate.management.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.quorate.client.VoteInfo;
 import org.quorate.client.VoteInfo.State;
 
-class RingEngineTest {
+class RingTest {
     /** During a synchronisation the quorum service still lists the old ring, while votequorum has dropped the nodes that left. */
     @Test
     void aNodeThatHasLeftIsNotCountedAlthoughTheQuorumServiceListsIt() {
-        Map<Integer, State> states = Map.of(1, State.MEMBER, 2, State.MEMBER, 3, State.DEAD, 4, State.LEAVING);
-        assertThat(RingEngine.counted(List.of(1, 2, 3, 4), id -> Objects.requireNonNull(states.get(id))))
-                .containsExactly(1, 2);
+        List<VoteInfo> listed =
+                List.of(node(1, State.MEMBER), node(2, State.MEMBER), node(3, State.DEAD), node(4, State.LEAVING));
+        assertThat(Ring.counted(listed)).containsExactly(1, 2);
+    }
+
+    private static VoteInfo node(int id, State state) {
+        return new VoteInfo(id, state, 1, 4, 4, 2, 3, Set.of(), 0, "");
     }
 }

@@ -1,0 +1,184 @@
+package org.quorate.management.linux;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.posix.Errno;
+import org.quorate.posix.file.DurableFile;
+import org.quorate.posix.file.ExclusiveLock;
+
+/** The files of this machine. */
+final class LinuxFiles implements FileAccess {
+    private static final int ENOTDIR = 20;
+
+    @Override
+    public Optional<Status> status(Path path, boolean followsLinks) throws IOException {
+        PosixFileAttributes found;
+        try {
+            found = followsLinks
+                    ? Files.readAttributes(path, PosixFileAttributes.class)
+                    : Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        } catch (FileSystemException e) {
+            if (e instanceof NoSuchFileException || meansAbsent(e.getReason())) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        return Optional.of(new Status(
+                typeOf(found),
+                found.size(),
+                found.lastModifiedTime(),
+                found.permissions().contains(PosixFilePermission.OWNER_WRITE)));
+    }
+
+    /** Java reports these errors only by libc's text. A FUSE mount answers with the last two when its daemon has died. */
+    private static boolean meansAbsent(@Nullable String reason) {
+        return IntStream.of(ENOTDIR, Errno.ENOTCONN, Errno.ECONNABORTED)
+                .anyMatch(errno -> Errno.text(errno).equals(reason));
+    }
+
+    private static Type typeOf(PosixFileAttributes found) {
+        if (found.isRegularFile()) {
+            return Type.FILE;
+        }
+        if (found.isDirectory()) {
+            return Type.DIRECTORY;
+        }
+        return found.isSymbolicLink() ? Type.LINK : Type.OTHER;
+    }
+
+    @Override
+    public byte[] read(Path file) throws IOException {
+        return Files.readAllBytes(file);
+    }
+
+    @Override
+    public List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return sorted(entries);
+        }
+    }
+
+    @Override
+    public List<Path> walk(Path top) throws IOException {
+        if (!hasEntry(top)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.walk(top)) {
+            return sorted(all);
+        }
+    }
+
+    private static List<Path> sorted(Stream<Path> paths) throws IOException {
+        try {
+            return paths.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    @Override
+    public Path readLink(Path link) throws IOException {
+        return Files.readSymbolicLink(link);
+    }
+
+    @Override
+    public long usableBytes(Path path) throws IOException {
+        return Files.getFileStore(path).getUsableSpace();
+    }
+
+    @Override
+    public void write(Path file, byte[] content) throws IOException {
+        Files.write(file, content);
+    }
+
+    @Override
+    public void replace(Path file, byte[] content, String mode) throws IOException {
+        DurableFile.replace(file, content, mode);
+    }
+
+    @Override
+    public void discardUnfinished(Path file) throws IOException {
+        DurableFile.discardUnfinished(file);
+    }
+
+    @Override
+    public void createFile(Path file) throws IOException {
+        Files.createFile(file);
+    }
+
+    @Override
+    public void createDirectory(Path directory) throws IOException {
+        Files.createDirectory(directory);
+    }
+
+    @Override
+    public void createDirectories(Path directory) throws IOException {
+        Files.createDirectories(directory);
+    }
+
+    @Override
+    public void createPrivateDirectories(Path directory) throws IOException {
+        Files.createDirectories(
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    @Override
+    public void createLink(Path link, Path target) throws IOException {
+        Files.createSymbolicLink(link, target);
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Override
+    public void setMtime(Path path, FileTime time) throws IOException {
+        Files.setLastModifiedTime(path, time);
+    }
+
+    @Override
+    public void delete(Path path) throws IOException {
+        Files.delete(path);
+    }
+
+    @Override
+    public void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public @Nullable Lock tryLock(Path file) throws IOException {
+        ExclusiveLock lock = ExclusiveLock.open(file);
+        if (lock.tryLock() == 0) {
+            return lock::close;
+        }
+        lock.close();
+        return null;
+    }
+}

@@ -1,0 +1,103 @@
+package org.quorate.management.linux;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.quorate.client.Cluster;
+import org.quorate.client.ClusterException;
+import org.quorate.client.ConnectOptions;
+import org.quorate.client.PeerLinks;
+import org.quorate.client.ReconnectPolicy;
+import org.quorate.client.VoteInfo;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.management.Refusal;
+import org.quorate.management.spi.Ring;
+
+/** Reaches corosync through its client sockets. Each call has a connection of its own, because corosync is restarted in between. */
+final class LinuxRing implements Ring {
+    @Override
+    public int localNode() throws Refusal {
+        return query(Cluster::localNode);
+    }
+
+    @Override
+    public boolean isQuorate() throws Refusal {
+        return query(cluster -> cluster.quorum().quorate());
+    }
+
+    @Override
+    public List<Integer> members() throws Refusal {
+        return query(cluster -> cluster.quorum().nodes());
+    }
+
+    @Override
+    public VoteInfo votes() throws Refusal {
+        return query(cluster -> cluster.votes().local());
+    }
+
+    @Override
+    public List<VoteInfo> memberVotes() throws Refusal {
+        return query(cluster -> cluster.quorum().nodes().stream()
+                .map(id -> cluster.votes().of(id))
+                .toList());
+    }
+
+    @Override
+    public Map<Integer, List<Integer>> connectedLinks() throws Refusal {
+        return query(cluster -> {
+            Map<Integer, List<Integer>> links = new LinkedHashMap<>();
+            for (int id : cluster.quorum().nodes()) {
+                links.put(
+                        id,
+                        cluster.administration().links(id).links().stream()
+                                .filter(PeerLinks.Link::connected)
+                                .map(PeerLinks.Link::number)
+                                .toList());
+            }
+            return links;
+        });
+    }
+
+    @Override
+    public long version() throws Refusal {
+        return query(cluster -> cluster.configuration()
+                .get("totem.config_version")
+                .map(CmapValue::asLong)
+                .orElse(0L));
+    }
+
+    @Override
+    public void setVotes(int node, int votes) throws Refusal {
+        send(cluster -> cluster.votes().set(node, votes));
+    }
+
+    @Override
+    public void setExpectedVotes(int votes) throws Refusal {
+        send(cluster -> cluster.votes().setExpected(votes));
+    }
+
+    @Override
+    public void kill(int node, String reason) throws Refusal {
+        send(cluster -> cluster.administration().kill(node, reason));
+    }
+
+    private static <T> T query(Function<Cluster, T> question) throws Refusal {
+        ConnectOptions options =
+                ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER).withCallTimeout(Duration.ofSeconds(15));
+        try (Cluster cluster = Cluster.connect(options)) {
+            return question.apply(cluster);
+        } catch (ClusterException e) {
+            throw new Refusal("corosync: " + e.getMessage());
+        }
+    }
+
+    private static void send(Consumer<Cluster> request) throws Refusal {
+        boolean _ = query(cluster -> {
+            request.accept(cluster);
+            return true;
+        });
+    }
+}
