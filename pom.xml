@@ -37,6 +37,7 @@
     <module>api/testkit</module>
     <module>daemons/pmxcfs</module>
     <module>daemons/daemon</module>
+    <module>daemons/combined</module>
     <module>daemons/qdevice-daemons</module>
     <module>ops/diagnosis</module>
     <module>ops/management</module>
@@ -107,6 +108,7 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-combined</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-cli</artifactId><version>${project.version}</version></dependency>
 

@@ -30,6 +30,9 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-agent</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-tools</artifactId></dependency>
+    <!-- The launcher starts it from the same directory of jars. -->
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-combined</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>

@@ -14,5 +14,14 @@
   <description>The tools that are compatible with corosync's, and the senders of SNMP traps and D-Bus signals.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-services</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

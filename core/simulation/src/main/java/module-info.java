@@ -10,4 +10,5 @@ module org.quorate.simulation {
     exports org.quorate.simulation.files;
     exports org.quorate.simulation.invariant;
     exports org.quorate.simulation.scenario;
+    exports org.quorate.simulation.timeline;
 }

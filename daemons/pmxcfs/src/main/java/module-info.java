@@ -1,4 +1,5 @@
 /** The cluster file system as a process: the mount, the thread that owns the tree, the groups of the cluster. */
+@SuppressWarnings("module") // The command line is compiled later.
 module org.quorate.pmxcfs {
     requires org.quorate.host;
     requires transitive org.quorate.base;
@@ -18,4 +19,8 @@ module org.quorate.pmxcfs {
     exports org.quorate.pmxcfs.ipc;
     exports org.quorate.pmxcfs.owner;
     exports org.quorate.pmxcfs.store;
+    exports org.quorate.pmxcfs.backup to
+            org.quorate.cli;
+    exports org.quorate.pmxcfs.conflict to
+            org.quorate.cli;
 }

@@ -15,6 +15,7 @@ module org.quorate.cli {
     requires org.quorate.posix;
     requires org.quorate.runtime;
     requires org.quorate.agent;
+    requires org.quorate.tools;
     requires info.picocli;
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qdevice.daemons;
@@ -23,6 +24,24 @@ module org.quorate.cli {
     // picocli fills the annotated fields of the commands
     opens org.quorate.cli to
             info.picocli;
+    opens org.quorate.cli.command to
+            info.picocli;
+    opens org.quorate.cli.config to
+            info.picocli;
+    opens org.quorate.cli.doctor to
+            info.picocli;
+    opens org.quorate.cli.firewall to
+            info.picocli;
     opens org.quorate.cli.fs to
+            info.picocli;
+    opens org.quorate.cli.local to
+            info.picocli;
+    opens org.quorate.cli.recording to
+            info.picocli;
+    opens org.quorate.cli.simulate to
+            info.picocli;
+    opens org.quorate.cli.status to
+            info.picocli;
+    opens org.quorate.cli.target to
             info.picocli;
 }

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.combined;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -15,6 +15,7 @@ import org.quorate.pmxcfs.HostedFileSystem;
  * system's option {@code --NAME}.
  */
 public final class NodeWithFiles {
+    private static final int EXIT_ERROR = 1;
     private static final String OPTION = "--clusterfs";
     private static final String OPTION_OF_FILES = OPTION + "-";
     /** What the two are told. */
@@ -70,7 +71,7 @@ public final class NodeWithFiles {
             // so does it by itself
         } catch (IllegalArgumentException wrong) {
             errors.println("quorate: " + OPTION + ": " + wrong.getMessage());
-            return ExitCode.ERROR;
+            return EXIT_ERROR;
         }
         return Daemon.run(words.daemon(), files);
     }

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.combined;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

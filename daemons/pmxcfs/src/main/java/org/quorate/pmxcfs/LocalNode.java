@@ -1,13 +1,8 @@
 package org.quorate.pmxcfs;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.List;
-import java.util.Optional;
 import org.quorate.base.IpAddress;
 import org.quorate.host.HostName;
-import org.quorate.posix.net.NameResolver;
 
 /**
  * This node among the nodes.
@@ -31,24 +26,9 @@ record LocalNode(String name, String address) {
     }
 
     private static String resolved(String name) throws StartFailure {
-        return reachable(NameResolver.resolve(name))
+        return HostName.addressOf(name)
+                .map(IpAddress::toString)
                 .orElseThrow(() -> new StartFailure("Unable to resolve node name '" + name
                         + "' to a non-loopback IP address - missing entry in '/etc/hosts' or DNS?"));
-    }
-
-    /** The first that others may reach: the system has sorted them, of both families, by RFC 6724 and gai.conf. */
-    static Optional<String> reachable(List<IpAddress> addresses) {
-        return addresses.stream()
-                .filter(address -> !isLoopback(address))
-                .map(IpAddress::toString)
-                .findFirst();
-    }
-
-    private static boolean isLoopback(IpAddress address) {
-        try {
-            return InetAddress.getByAddress(address.toBytes()).isLoopbackAddress();
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

@@ -6,13 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.pvecm.Pvecm;
 import org.quorate.cli.report.DoctorText;
-import org.quorate.cli.tools.CfgTool;
-import org.quorate.cli.tools.CmapCtl;
-import org.quorate.cli.tools.QuorumTool;
-import org.quorate.cli.tools.ToolEnvironment;
+import org.quorate.cli.target.Target;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.Report;
@@ -23,6 +21,10 @@ import org.quorate.diagnosis.gather.PracticeSurvey;
 import org.quorate.diagnosis.gather.ServedSurvey;
 import org.quorate.diagnosis.gather.Site;
 import org.quorate.diagnosis.history.Story;
+import org.quorate.tools.corosync.CfgTool;
+import org.quorate.tools.corosync.CmapCtl;
+import org.quorate.tools.corosync.QuorumTool;
+import org.quorate.tools.corosync.ToolEnvironment;
 
 /**
  * Runs the common commands in one process, for Java to record the archive that they start from. None of them changes anything. Without a

@@ -14,20 +14,42 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.cli.fs.ByteNames;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.command.HelpCommand;
+import org.quorate.cli.command.ToolCatalog;
+import org.quorate.cli.command.WrongUse;
+import org.quorate.cli.config.ConfigCommand;
+import org.quorate.cli.doctor.DashboardCommand;
+import org.quorate.cli.doctor.DoctorCommand;
+import org.quorate.cli.doctor.ExplainCommand;
+import org.quorate.cli.doctor.HistoryCommand;
+import org.quorate.cli.firewall.FirewallCommand;
+import org.quorate.cli.fs.FsCommand;
+import org.quorate.cli.local.ExecCommand;
+import org.quorate.cli.local.NodeCommands;
+import org.quorate.cli.local.PartitionCommands;
+import org.quorate.cli.local.UpCommand;
 import org.quorate.cli.pvecm.PvecmHelp;
-import org.quorate.cli.qdevice.QdeviceCommands;
-import org.quorate.cli.tools.Blackbox;
-import org.quorate.cli.tools.CfgTool;
-import org.quorate.cli.tools.CmapCtl;
-import org.quorate.cli.tools.CpgTool;
-import org.quorate.cli.tools.Keygen;
-import org.quorate.cli.tools.Notifyd;
-import org.quorate.cli.tools.QuorumTool;
-import org.quorate.cli.tools.ToolEnvironment;
+import org.quorate.cli.recording.RecordCommand;
+import org.quorate.cli.recording.ReplayCommand;
+import org.quorate.cli.simulate.SimulateCommand;
+import org.quorate.cli.status.LinksCommand;
+import org.quorate.cli.status.StatusCommand;
+import org.quorate.cli.target.Target;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.control.ControlClient;
+import org.quorate.host.ByteNames;
 import org.quorate.pmxcfs.Pmxcfs;
+import org.quorate.tools.corosync.Blackbox;
+import org.quorate.tools.corosync.CfgTool;
+import org.quorate.tools.corosync.CmapCtl;
+import org.quorate.tools.corosync.CpgTool;
+import org.quorate.tools.corosync.Keygen;
+import org.quorate.tools.corosync.Notifyd;
+import org.quorate.tools.corosync.QuorumTool;
+import org.quorate.tools.corosync.ToolEnvironment;
+import org.quorate.tools.qdevice.QdeviceCommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -50,7 +72,7 @@ import picocli.CommandLine.Command;
             "What is wrong: quorate doctor, quorate history",
             "What happens if: quorate simulate --config /etc/corosync/corosync.conf --scenario FILE"
         })
-public final class Main implements Runnable {
+public final class Main implements Runnable, ToolCatalog {
     /** What has a command line of its own; from daemon on they are the launcher's. */
     static final List<String> TOOLS = List.of(
             "quorumtool",
@@ -250,6 +272,16 @@ public final class Main implements Runnable {
             // then it is not known
         }
         return properties.getProperty("version", "unknown");
+    }
+
+    @Override
+    public List<String> toolNames() {
+        return TOOLS;
+    }
+
+    @Override
+    public int printToolHelp(String name) {
+        return helpOfTool(name);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import org.quorate.cli.qdevice.QdeviceCommands;
+import org.quorate.tools.qdevice.QdeviceCommands;
 
 /** Writes a man page and completions for bash, zsh and fish of each program that the package installs. */
 public final class ManualFiles {

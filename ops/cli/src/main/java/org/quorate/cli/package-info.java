@@ -1,4 +1,4 @@
-/** The command line. */
+/** The entry points of the command line. Each family of commands has a package below this one. */
 @NullMarked
 package org.quorate.cli;
 

@@ -1,7 +1,6 @@
 package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -10,13 +9,13 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.cli.command.ExitCode;
 import picocli.CommandLine;
 
 /** Exit statuses and messages of the command line where no daemon runs. */
@@ -146,19 +145,5 @@ final class CommandLineTest {
     void theNearestWordIsNamed(String line, String message, String help) {
         assertThat(Main.execute(line.split(" "))).isEqualTo(ExitCode.USAGE);
         assertThat(err()).isEqualTo("quorate: " + message + "\nSee '" + help + "'\n");
-    }
-
-    @Test
-    void groupsOfACutAreRead() throws CommandFailure {
-        assertThat(PartitionCommands.Partition.parse("1,2/3", 4)).isEqualTo(Map.of(1, 0, 2, 0, 3, 1, 4, 2));
-        assertThat(PartitionCommands.Partition.parse("2", 2)).isEqualTo(Map.of(2, 0, 1, 1));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "1,,2", "1/", "0/1", "1/4", "1,1", "1/2,1", "x"})
-    void groupsThatMakeNoSenseAreWrongUse(String groups) {
-        assertThatExceptionOfType(CommandFailure.class)
-                .isThrownBy(() -> PartitionCommands.Partition.parse(groups, 3))
-                .matches(failure -> failure.exitCode() == ExitCode.USAGE);
     }
 }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cli.fs.Restoration;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.pmxcfs.backup.Restoration;
 
 /** {@code quorate fs backup} and {@code restore}. */
 final class FsBackupTest {

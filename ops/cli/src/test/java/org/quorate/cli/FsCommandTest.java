@@ -18,8 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cli.fs.TreeCopy;
-import org.quorate.cli.fs.TreeView;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.pmxcfs.backup.TreeCopy;
+import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.FileSystemClient;
 
 /** {@code quorate fs} at a running file system without a mount, and at its data base. */

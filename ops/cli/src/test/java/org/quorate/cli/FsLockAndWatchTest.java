@@ -15,11 +15,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cli.fs.LockHolder;
 import org.quorate.cli.fs.TreeWatcher;
 import org.quorate.clusterfs.replication.Now;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
+import org.quorate.pmxcfs.control.LockHolder;
 
 /** Locks while time passes, and what watchers are told. */
 final class FsLockAndWatchTest {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.RingId;
 import org.quorate.cli.report.AdviceText;
 import org.quorate.cli.report.FirewallText;
-import org.quorate.cli.report.JsonDocument;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.QuorumStatus;
@@ -40,6 +39,7 @@ import org.quorate.diagnosis.history.Story;
 import org.quorate.management.firewall.Dialect;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
+import org.quorate.tools.output.JsonDocument;
 
 /** What the commands print, docs/reference/schema and docs/reference/json.md have the same members. */
 final class PublishedJsonTest {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.CpgConnection;

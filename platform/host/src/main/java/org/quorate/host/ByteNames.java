@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.host;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class ByteNames {
      *
      * @throws IOException if the name leads elsewhere, as one of a damaged data base may
      */
-    static Path in(Path directory, byte[] name) throws IOException {
+    public static Path in(Path directory, byte[] name) throws IOException {
         String text = SurrogateEscape.decode(name);
         if (text.isEmpty() || text.equals(".") || text.equals("..") || text.indexOf('/') >= 0) {
             throw new IOException("the name '" + text + "' leads out of its directory: not copied");
@@ -40,7 +40,7 @@ public final class ByteNames {
     }
 
     /** How a file is called from a directory above it. */
-    static String relative(Path directory, Path file) {
+    public static String relative(Path directory, Path file) {
         String above = withoutEnd(directory.toAbsolutePath());
         return SurrogateEscape.decode(
                 unescaped(withoutEnd(file.toAbsolutePath()).substring(above.length() + 1)));

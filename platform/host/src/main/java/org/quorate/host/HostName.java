@@ -3,10 +3,16 @@ package org.quorate.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.base.IpAddress;
+import org.quorate.posix.net.NameResolver;
 
-/** The name of this machine as the kernel has it now. No name service is queried. */
+/** The name of this machine as the kernel has it now. Only {@link #addressOf} queries the name service. */
 public final class HostName {
     private static final Path FILE = Path.of("/proc/sys/kernel/hostname");
 
@@ -34,5 +40,23 @@ public final class HostName {
     public static String withoutDomain(String name) {
         int dot = name.indexOf('.');
         return dot < 0 ? name : name.substring(0, dot);
+    }
+
+    /** Resolves a name to the address by which other machines reach its owner; empty if it has none but loopback addresses. */
+    public static Optional<IpAddress> addressOf(String name) {
+        return firstReachable(NameResolver.resolve(name));
+    }
+
+    /** Returns the first address that is not a loopback address. The resolver has sorted them by RFC 6724 and gai.conf. */
+    static Optional<IpAddress> firstReachable(List<IpAddress> addresses) {
+        return addresses.stream().filter(address -> !isLoopback(address)).findFirst();
+    }
+
+    private static boolean isLoopback(IpAddress address) {
+        try {
+            return InetAddress.getByAddress(address.toBytes()).isLoopbackAddress();
+        } catch (UnknownHostException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 }

@@ -77,7 +77,7 @@ final class JavaCommand {
         List<String> heap = withFiles ? List.of("-Xmx768m") : List.of();
         return of(
                 Stream.of(launchers, heap, options).flatMap(List::stream).toList(),
-                withFiles ? "org.quorate.cli.NodeWithFiles" : "org.quorate.daemon.Daemon");
+                withFiles ? "org.quorate.combined.NodeWithFiles" : "org.quorate.daemon.Daemon");
     }
 
     private static String argumentFile(String process) {

@@ -1,4 +1,4 @@
-package org.quorate.cli.simulate;
+package org.quorate.simulation.timeline;
 
 import java.util.List;
 
@@ -8,9 +8,9 @@ import java.util.List;
  * @param fromNanos of virtual time
  * @param members it saw, itself included; empty before its first ring
  */
-record NodeState(long fromNanos, Kind kind, List<Integer> members) {
+public record NodeState(long fromNanos, Kind kind, List<Integer> members) {
     /** As an operator names it. */
-    enum Kind {
+    public enum Kind {
         DOWN("down"),
         PAUSED("paused"),
         NO_QUORUM("no quorum"),
@@ -22,12 +22,12 @@ record NodeState(long fromNanos, Kind kind, List<Integer> members) {
             this.text = text;
         }
 
-        String text() {
+        public String text() {
             return text;
         }
     }
 
-    NodeState {
+    public NodeState {
         members = List.copyOf(members);
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.cli.simulate;
+package org.quorate.simulation.timeline;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +29,7 @@ public final class Timeline implements ScenarioRun.StepListener {
      * @param nodeId 0 for what concerns no single node
      * @param isAction whether the scenario did it, not the cluster
      */
-    record Entry(long nanos, int nodeId, boolean isAction, String text) {}
+    public record Entry(long nanos, int nodeId, boolean isAction, String text) {}
 
     /**
      * @param names of nodes that have one
@@ -146,25 +146,25 @@ public final class Timeline implements ScenarioRun.StepListener {
 
     // ---- what came of it
 
-    long endNanos() {
+    public long endNanos() {
         return endNanos;
     }
 
-    List<Integer> nodeIds() {
+    public List<Integer> nodeIds() {
         return List.copyOf(states.keySet());
     }
 
     /** Name and number together, or the number alone. */
-    String title(int nodeId) {
+    public String title(int nodeId) {
         String name = names.get(nodeId);
         return name == null ? "node " + nodeId : name + " (node " + nodeId + ")";
     }
 
-    List<NodeState> states(int nodeId) {
+    public List<NodeState> states(int nodeId) {
         return Collections.unmodifiableList(states.getOrDefault(nodeId, List.of()));
     }
 
-    NodeState stateAt(int nodeId, long nanos) {
+    public NodeState stateAt(int nodeId, long nanos) {
         NodeState found = states(nodeId).getFirst();
         for (NodeState state : states(nodeId)) {
             if (state.fromNanos() <= nanos) {
@@ -175,16 +175,16 @@ public final class Timeline implements ScenarioRun.StepListener {
     }
 
     /** In order of time; what several nodes told at one instant and in the same words is one entry of each. */
-    List<Entry> entries() {
+    public List<Entry> entries() {
         return Collections.unmodifiableList(entries);
     }
 
-    SortedMap<Long, Integer> deliveriesPerSecond() {
+    public SortedMap<Long, Integer> deliveriesPerSecond() {
         return Collections.unmodifiableSortedMap(deliveriesPerSecond);
     }
 
     /** How long a node was in a state, in ns. */
-    long total(int nodeId, NodeState.Kind kind) {
+    public long total(int nodeId, NodeState.Kind kind) {
         long total = 0;
         List<NodeState> all = states(nodeId);
         for (int i = 0; i < all.size(); i++) {
@@ -197,13 +197,13 @@ public final class Timeline implements ScenarioRun.StepListener {
     }
 
     /** A time in which no node was quorate, so that nobody could write. */
-    record Outage(long fromNanos, long toNanos) {
-        long nanos() {
+    public record Outage(long fromNanos, long toNanos) {
+        public long nanos() {
             return toNanos - fromNanos;
         }
     }
 
-    List<Outage> outages() {
+    public List<Outage> outages() {
         TreeMap<Long, Boolean> changes = new TreeMap<>();
         states.values().forEach(all -> all.forEach(state -> changes.put(state.fromNanos(), true)));
         List<Outage> outages = new ArrayList<>();
@@ -224,7 +224,7 @@ public final class Timeline implements ScenarioRun.StepListener {
         return outages;
     }
 
-    static String numbers(List<Integer> ids) {
+    public static String numbers(List<Integer> ids) {
         return ids.toString().replaceAll("[\\[\\] ]", "");
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.backup;
 
 import java.io.IOException;
 import java.nio.file.Files;

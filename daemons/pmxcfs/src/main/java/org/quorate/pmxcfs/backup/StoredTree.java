@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -34,7 +34,7 @@ import org.quorate.pmxcfs.store.InterruptedRestore;
 import org.quorate.pmxcfs.store.JournaledDatabase;
 
 /** The tree in a data base, which is copied first: opening one writes. */
-final class StoredTree implements TreeView {
+public final class StoredTree implements TreeView {
     private static final String VERSION_ROW = "__version__";
 
     /** The file, and what a process that was killed may have left beside it. */
@@ -63,7 +63,7 @@ final class StoredTree implements TreeView {
     }
 
     /** The same of a tree that was kept at a merge. */
-    static StoredTree readKept(Path kept) throws IOException, RefusedException {
+    public static StoredTree readKept(Path kept) throws IOException, RefusedException {
         return read(kept, "another node of the losing side may have a copy. --discard deletes this one.");
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.conflict;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +13,10 @@ import org.quorate.clusterfs.tree.Entry;
  * @param keptEdit what the losing side did to the path after the common version
  * @param currentEdit what the winning side did to it, before or after the merge
  */
-record Conflict(String path, @Nullable Entry kept, @Nullable Entry current, Edit keptEdit, Edit currentEdit) {
+public record Conflict(
+        String path, @Nullable Entry kept, @Nullable Entry current, Edit keptEdit, Edit currentEdit) {
     /** What one side did to a path. */
-    enum Edit {
+    public enum Edit {
         UNCHANGED,
         CREATED,
         CHANGED,
@@ -23,7 +24,7 @@ record Conflict(String path, @Nullable Entry kept, @Nullable Entry current, Edit
         /** Neither the versions nor the write-ahead log prove what happened. */
         UNKNOWN;
 
-        String word() {
+        public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -32,7 +33,7 @@ record Conflict(String path, @Nullable Entry kept, @Nullable Entry current, Edit
      * Whether a restore without paths includes it. That never reverts a change of the winning side. It never writes corosync.conf
      * either, because every node would reload a file that was edited for a node on its own.
      */
-    boolean isRestoredByDefault() {
+    public boolean isRestoredByDefault() {
         return currentEdit == Edit.UNCHANGED && !path.equals("corosync.conf");
     }
 
@@ -45,7 +46,7 @@ record Conflict(String path, @Nullable Entry kept, @Nullable Entry current, Edit
     }
 
     /** The path with a trailing slash if it is a directory in each tree that has it. */
-    String shownPath() {
+    public String shownPath() {
         return (kept == null || isKeptDirectory()) && (current == null || isCurrentDirectory()) ? path + "/" : path;
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.conflict;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.conflict;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.pmxcfs.backup.StoredTree;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeSnapshot;
@@ -44,11 +45,11 @@ public final class ConflictReview {
                 file, kept, current, new TreeComparison(kept, current, file.commonVersion(), history).conflicts());
     }
 
-    ConflictFile file() {
+    public ConflictFile file() {
         return file;
     }
 
-    List<Conflict> conflicts() {
+    public List<Conflict> conflicts() {
         return conflicts;
     }
 

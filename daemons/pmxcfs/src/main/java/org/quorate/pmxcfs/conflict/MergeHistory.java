@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.conflict;
 
 import java.util.HashMap;
 import java.util.HashSet;

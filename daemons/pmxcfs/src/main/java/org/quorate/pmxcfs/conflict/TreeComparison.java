@@ -1,10 +1,10 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.conflict;
 
-import static org.quorate.cli.fs.Conflict.Edit.CHANGED;
-import static org.quorate.cli.fs.Conflict.Edit.CREATED;
-import static org.quorate.cli.fs.Conflict.Edit.DELETED;
-import static org.quorate.cli.fs.Conflict.Edit.UNCHANGED;
-import static org.quorate.cli.fs.Conflict.Edit.UNKNOWN;
+import static org.quorate.pmxcfs.conflict.Conflict.Edit.CHANGED;
+import static org.quorate.pmxcfs.conflict.Conflict.Edit.CREATED;
+import static org.quorate.pmxcfs.conflict.Conflict.Edit.DELETED;
+import static org.quorate.pmxcfs.conflict.Conflict.Edit.UNCHANGED;
+import static org.quorate.pmxcfs.conflict.Conflict.Edit.UNKNOWN;
 
 import java.util.Arrays;
 import java.util.HashSet;
@@ -13,9 +13,9 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.fs.Conflict.Edit;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.pmxcfs.conflict.Conflict.Edit;
 
 /**
  * Finds the paths at which a kept tree and the current tree differ, and which side changed each. Times and versions alone are no

@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.control;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,9 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Errno;
-import org.quorate.pmxcfs.control.FileSystemClient;
-import org.quorate.pmxcfs.control.Listing;
-import org.quorate.pmxcfs.control.RefusedException;
 
 /** Holds one of the cluster's locks (spec 60 §2.6) as the original's clients do. */
 public final class LockHolder {

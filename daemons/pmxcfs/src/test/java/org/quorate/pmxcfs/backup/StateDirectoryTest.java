@@ -1,4 +1,4 @@
-package org.quorate.cli.fs;
+package org.quorate.pmxcfs.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,9 +1,9 @@
-package org.quorate.cli;
+package org.quorate.cli.command;
 
 import picocli.CommandLine.Option;
 
 /** {@code --color}. */
-final class Colours {
+public final class Colours {
     @SuppressWarnings("ConstantField") // as they are typed
     private enum When {
         auto,
@@ -17,7 +17,7 @@ final class Colours {
             description = "auto (on a terminal, unless NO_COLOR is set), always or never.")
     private When when = When.auto;
 
-    boolean areOn() {
+    public boolean areOn() {
         boolean isUnwanted =
                 !System.getenv().getOrDefault("NO_COLOR", "").isEmpty() || "dumb".equals(System.getenv("TERM"));
         return when == When.always || (when == When.auto && !isUnwanted && Repetition.isTerminal());

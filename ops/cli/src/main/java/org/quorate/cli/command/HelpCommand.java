@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.command;
 
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code quorate help fs ls}, and {@code --help} of every command. */
 @Command(name = "help", description = "Show the help of a command, for example 'help fs ls'.")
-final class HelpCommand implements Callable<Integer> {
+public final class HelpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "COMMAND",
@@ -24,7 +24,7 @@ final class HelpCommand implements Callable<Integer> {
     private CommandSpec self;
 
     /** Gives a command and all below it {@code -h} and {@code --help}. */
-    static void addOption(CommandLine command) {
+    public static void addOption(CommandLine command) {
         command.getCommandSpec()
                 .addOption(OptionSpec.builder("-h", "--help")
                         .usageHelp(true)
@@ -36,8 +36,10 @@ final class HelpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure {
         CommandLine shown = self.parent().commandLine();
-        if (!path.isEmpty() && self.parent().parent() == null && Main.isTool(path.getFirst())) {
-            return Main.helpOfTool(path.getFirst());
+        if (!path.isEmpty()
+                && self.parent().userObject() instanceof ToolCatalog tools
+                && tools.toolNames().contains(path.getFirst())) {
+            return tools.printToolHelp(path.getFirst());
         }
         for (String word : path) {
             CommandLine next = shown.getSubcommands().get(word);

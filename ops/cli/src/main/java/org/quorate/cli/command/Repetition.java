@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.command;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** {@code --watch}: the same screen again and again. */
-final class Repetition {
+public final class Repetition {
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
     @Option(
@@ -19,11 +19,11 @@ final class Repetition {
     private @Nullable Integer watchSeconds;
 
     /** Whether standard output goes to a person; System.console() would look at the input too. */
-    static boolean isTerminal() {
+    public static boolean isTerminal() {
         return isTerminal(1);
     }
 
-    static boolean isTerminal(int descriptor) {
+    public static boolean isTerminal(int descriptor) {
         try {
             String device = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
                     .toString();
@@ -35,12 +35,12 @@ final class Repetition {
 
     /** One picture of the state. */
     @FunctionalInterface
-    interface Screen {
+    public interface Screen {
         int show() throws CommandFailure;
     }
 
     /** Returns the exit status of the only screen; watching does not return by itself. */
-    int run(boolean json, Screen screen) throws CommandFailure, InterruptedException {
+    public int run(boolean json, Screen screen) throws CommandFailure, InterruptedException {
         if (watchSeconds == null) {
             return screen.show();
         }

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.command;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,10 +10,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** What is said of a command line that cannot be understood: what is wrong, what may have been meant, where the help is. */
-final class WrongUse {
+public final class WrongUse {
     private WrongUse() {}
 
-    static int report(ParameterException unusable) {
+    public static int report(ParameterException unusable) {
         CommandLine command = unusable.getCommandLine();
         String path = command.getCommandSpec().qualifiedName().replaceFirst("^quorate ?", "");
         System.err.println("quorate: " + message(command, unusable));
@@ -48,8 +48,8 @@ final class WrongUse {
     static Collection<String> commands(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         List<String> names = new ArrayList<>(command.getSubcommands().keySet());
-        if (spec.parent() == null) {
-            names.addAll(Main.TOOLS);
+        if (spec.userObject() instanceof ToolCatalog tools) {
+            names.addAll(tools.toolNames());
         }
         return names;
     }

@@ -1,8 +1,11 @@
-package org.quorate.cli;
+package org.quorate.cli.config;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.AdviceText;
+import org.quorate.cli.target.Patient;
 import org.quorate.diagnosis.advice.Measurements;
 import org.quorate.diagnosis.advice.TimeoutAdvice;
 import org.quorate.diagnosis.fact.ClusterFacts;

@@ -1,6 +1,7 @@
-package org.quorate.cli;
+package org.quorate.cli.config;
 
 import java.util.concurrent.Callable;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.AuditText;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.daemon.StartProspect;

@@ -1,7 +1,9 @@
-package org.quorate.cli;
+package org.quorate.cli.config;
 
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.ConfigurationText;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.error.ConfigurationError;
@@ -24,8 +26,8 @@ import picocli.CommandLine.Parameters;
             ConfigDiffCommand.class,
             ConfigAdviseCommand.class
         })
-final class ConfigCommand {
-    static final String USUAL_FILE = DefaultPaths.COROSYNC_CONF;
+public final class ConfigCommand {
+    public static final String USUAL_FILE = DefaultPaths.COROSYNC_CONF;
 
     @Command(
             name = "show",

@@ -1,6 +1,8 @@
-package org.quorate.cli;
+package org.quorate.cli.config;
 
 import java.util.concurrent.Callable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.DiffText;
 import org.quorate.config.audit.ConfigurationDiff;
 import org.quorate.daemon.StartProspect;

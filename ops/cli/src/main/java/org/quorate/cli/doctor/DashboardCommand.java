@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.doctor;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -6,6 +6,9 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.agent.PlainServer;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.target.Patient;
 import org.quorate.diagnosis.gather.Gatherer;
 import org.quorate.diagnosis.gather.Survey;
 import picocli.CommandLine.Command;
@@ -14,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate dashboard}: the page of port 8006, where that port is not ours. */
 @Command(name = "dashboard", description = "Serve the dashboard and /metrics by plain HTTP, read-only, until Ctrl-C.")
-final class DashboardCommand implements Callable<Integer> {
+public final class DashboardCommand implements Callable<Integer> {
     private static final Pattern ENDPOINT = Pattern.compile("(?<host>\\[[^\\]]+]|[^:\\[]+):(?<port>\\d{1,5})");
     private static final int LAST_PORT = 65_535;
 

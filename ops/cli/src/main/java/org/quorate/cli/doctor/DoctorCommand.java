@@ -1,7 +1,12 @@
-package org.quorate.cli;
+package org.quorate.cli.doctor;
 
 import java.util.concurrent.Callable;
+import org.quorate.cli.command.Colours;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.command.Repetition;
 import org.quorate.cli.report.DoctorText;
+import org.quorate.cli.target.Patient;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.Report;
@@ -18,7 +23,7 @@ import picocli.CommandLine.Option;
         description =
                 "What is wrong, why we think so, and what to do, the most urgent first. Asks the other nodes, too, and takes 5 s at most."
                         + " Exit status 0 well, 1 warnings or unknown, 2 failures.")
-final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand implements Callable<Integer> {
     private static final int WARNINGS = 1;
     private static final int FAILURES = 2;
 

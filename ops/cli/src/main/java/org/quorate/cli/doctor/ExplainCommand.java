@@ -1,10 +1,12 @@
-package org.quorate.cli;
+package org.quorate.cli.doctor;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.diagnosis.finding.Check;
@@ -13,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate explain}. */
 @Command(name = "explain", description = "What a code of 'quorate doctor' means. Without a code: all of them.")
-final class ExplainCommand implements Callable<Integer> {
+public final class ExplainCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "CODE", description = "Such as QR-LINK-003.")
     private @Nullable String code;
 

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.doctor;
 
 import java.time.Duration;
 import java.util.List;
@@ -6,7 +6,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.cli.command.Colours;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.DoctorText;
+import org.quorate.cli.target.Patient;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Words;
@@ -17,7 +21,7 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate history}. */
 @Command(name = "history", description = "What has happened to the cluster, from all nodes in one time line.")
-final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand implements Callable<Integer> {
     private static final Pattern AGE = Pattern.compile("([0-9]{1,6})([smhd])");
 
     @Mixin

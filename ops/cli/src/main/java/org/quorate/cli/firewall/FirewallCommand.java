@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.firewall;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.command.Repetition;
 import org.quorate.cli.report.FirewallText;
+import org.quorate.cli.target.Target;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.management.Refusal;
@@ -31,7 +35,7 @@ import picocli.CommandLine.Option;
             "",
             "The rules shut out a node that joins: before 'pvecm add', apply them on every node with --allow and its addresses."
         })
-final class FirewallCommand implements Callable<Integer> {
+public final class FirewallCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 3600;
 
     /** At most one of them. */

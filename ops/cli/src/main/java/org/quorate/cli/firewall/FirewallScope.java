@@ -1,8 +1,11 @@
-package org.quorate.cli;
+package org.quorate.cli.firewall;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.config.ConfigCommand;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.config.audit.Problem;
 import org.quorate.config.audit.Rehearsal;

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.firewall;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,6 +13,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.target.Target;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.management.Subnet;
 import org.quorate.management.firewall.AllowList;

@@ -1,8 +1,10 @@
-package org.quorate.cli;
+package org.quorate.cli.firewall;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.target.Target;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.Transport;
 import org.quorate.config.key.TotemKeys;

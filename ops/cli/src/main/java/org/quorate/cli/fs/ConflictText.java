@@ -8,9 +8,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.cli.report.JsonDocument;
 import org.quorate.clusterfs.tree.Entry;
+import org.quorate.pmxcfs.conflict.Conflict;
+import org.quorate.pmxcfs.conflict.ConflictReview;
 import org.quorate.pmxcfs.store.ConflictFile;
+import org.quorate.tools.output.JsonDocument;
 
 /** The output of {@code quorate fs conflicts}. */
 public final class ConflictText {

@@ -1,12 +1,16 @@
-package org.quorate.cli;
+package org.quorate.cli.fs;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.fs.TreeView;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.playground.LocalFiles;
+import org.quorate.cli.target.LocalCluster;
+import org.quorate.cli.target.MachineCluster;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 import picocli.CommandLine.Mixin;

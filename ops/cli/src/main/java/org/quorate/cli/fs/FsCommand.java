@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.fs;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,16 +9,16 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.fs.BackupFile;
-import org.quorate.cli.fs.HistoryText;
-import org.quorate.cli.fs.LockHolder;
-import org.quorate.cli.fs.Restoration;
-import org.quorate.cli.fs.TreeCopy;
-import org.quorate.cli.fs.TreeText;
-import org.quorate.cli.fs.TreeView;
-import org.quorate.cli.fs.TreeWatcher;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.command.HelpCommand;
+import org.quorate.pmxcfs.backup.BackupFile;
+import org.quorate.pmxcfs.backup.Restoration;
+import org.quorate.pmxcfs.backup.TreeCopy;
+import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
+import org.quorate.pmxcfs.control.LockHolder;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeReport;
 import picocli.CommandLine.Command;
@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
             FsCommand.Verify.class,
             HelpCommand.class
         })
-final class FsCommand implements Callable<Integer> {
+public final class FsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         picocli.CommandLine.usage(this, System.out);

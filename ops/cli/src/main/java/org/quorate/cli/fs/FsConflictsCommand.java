@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.fs;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.fs.ConflictReview;
-import org.quorate.cli.fs.ConflictText;
-import org.quorate.cli.fs.TreeView;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.pmxcfs.backup.TreeView;
+import org.quorate.pmxcfs.conflict.ConflictReview;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeSnapshot;

@@ -17,13 +17,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.cli.report.JsonDocument;
 import org.quorate.clusterfs.journal.PathHistory.Kind;
 import org.quorate.clusterfs.journal.PathHistory.Version;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.RefusedException;
+import org.quorate.tools.output.JsonDocument;
 
 /** The history of a path as people and programs read it. */
 public final class HistoryText {

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.cli.report.JsonDocument;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.TreeReport;
+import org.quorate.tools.output.JsonDocument;
 
 /** Entries and reports as people and programs read them. */
 public final class TreeText {

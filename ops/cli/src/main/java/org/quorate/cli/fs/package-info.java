@@ -1,4 +1,4 @@
-/** What the {@code quorate fs} commands share: where they look, and how they show and copy what they find. */
+/** The {@code quorate fs} commands and their output. */
 @NullMarked
 package org.quorate.cli.fs;
 

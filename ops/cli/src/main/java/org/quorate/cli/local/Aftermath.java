@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

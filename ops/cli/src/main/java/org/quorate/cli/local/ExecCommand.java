@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,8 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Playground;
+import org.quorate.cli.target.LocalCluster;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.process.Execution;
 import picocli.CommandLine.Command;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " that uses libcpg, libquorum, libcmap and the like. Without it they never meet a local cluster.",
             "It runs in a mount name space of its own, where new files in /etc, /run and /tmp are private."
         })
-final class ExecCommand implements Callable<Integer> {
+public final class ExecCommand implements Callable<Integer> {
     private static final String SCRIPT = "exec.sh";
 
     @Mixin

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,9 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Observation;
 import org.quorate.cli.playground.Playground;
+import org.quorate.cli.target.LocalCluster;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 import picocli.CommandLine.Command;
@@ -18,14 +21,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that act on the nodes of a local cluster. */
-final class NodeCommands {
+public final class NodeCommands {
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
 
     private NodeCommands() {}
 
     /** {@code quorate start N}. */
     @Command(name = "start", description = "Start a stopped or killed node of the local cluster.")
-    static final class Start implements Callable<Integer> {
+    public static final class Start implements Callable<Integer> {
         private static final Duration PATIENCE = Duration.ofSeconds(10);
 
         @Mixin
@@ -94,7 +97,7 @@ final class NodeCommands {
 
     /** {@code quorate stop N}. */
     @Command(name = "stop", description = "Stop a node of the local cluster in order (SIGTERM): it tells the others.")
-    static final class Stop extends Ending {
+    public static final class Stop extends Ending {
         @Override
         void end(LocalNode node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
             LocalCluster.endFiles(node, true, STOP_PATIENCE);
@@ -110,7 +113,7 @@ final class NodeCommands {
 
     /** {@code quorate kill N}. */
     @Command(name = "kill", description = "Kill a node of the local cluster (SIGKILL): the others have to notice.")
-    static final class Kill extends Ending {
+    public static final class Kill extends Ending {
         @Override
         void end(LocalNode node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
             LocalCluster.endFiles(node, false, STOP_PATIENCE);
@@ -123,7 +126,7 @@ final class NodeCommands {
 
     /** {@code quorate down}. */
     @Command(name = "down", description = "Stop all nodes of the local cluster and remove its folder.")
-    static final class Down implements Callable<Integer> {
+    public static final class Down implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();
 
@@ -148,7 +151,7 @@ final class NodeCommands {
 
     /** {@code quorate logs N}. */
     @Command(name = "logs", description = "Print the log of a node of the local cluster.")
-    static final class Logs implements Callable<Integer> {
+    public static final class Logs implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();
 

@@ -1,22 +1,25 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Observation;
 import org.quorate.cli.playground.Playground;
-import org.quorate.cli.tools.ToolEnvironment;
+import org.quorate.cli.target.LocalCluster;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
+import org.quorate.tools.corosync.ToolEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Simulated cuts of a local cluster's network: the daemons drop each other's datagrams; no rights are needed. */
-final class PartitionCommands {
+public final class PartitionCommands {
     private PartitionCommands() {}
 
     /** {@code quorate partition 1,2/3}. */
@@ -24,7 +27,7 @@ final class PartitionCommands {
             name = "partition",
             description = "Simulate a cut: nodes of different groups no longer hear each other."
                     + " 'partition 1,2/3' cuts node 3 off; nodes not named form one more group.")
-    static final class Partition implements Callable<Integer> {
+    public static final class Partition implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();
 
@@ -88,7 +91,7 @@ final class PartitionCommands {
 
     /** {@code quorate heal}. */
     @Command(name = "heal", description = "End all simulated cuts.")
-    static final class Heal implements Callable<Integer> {
+    public static final class Heal implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();
 

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.playground.LocalFiles;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Playground;
+import org.quorate.cli.target.LocalCluster;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 

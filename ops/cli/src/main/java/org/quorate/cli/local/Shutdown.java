@@ -1,11 +1,13 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Playground;
+import org.quorate.cli.target.LocalCluster;
 
 /** The end of a local cluster. */
 final class Shutdown {

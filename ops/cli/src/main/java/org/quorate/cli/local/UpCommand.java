@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.command.Repetition;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Observation;
 import org.quorate.cli.playground.Playground;
+import org.quorate.cli.target.LocalCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +28,7 @@ import picocli.CommandLine.Option;
                 "Start a cluster of daemons on this machine (127.0.0.1, 127.0.0.2 ...), wait for quorum and show it."
                         + " On a terminal it goes on to show what changes; Ctrl-C leaves the nodes running."
                         + " Everything lies in one folder, which 'quorate down' removes.")
-final class UpCommand implements Callable<Integer> {
+public final class UpCommand implements Callable<Integer> {
     private static final Duration QUORUM_PATIENCE = Duration.ofSeconds(60);
     private static final int DEFAULT_NODES = 3;
     private static final int LAST_LINES = 20;

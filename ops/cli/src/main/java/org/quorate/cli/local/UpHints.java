@@ -1,9 +1,10 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.cli.playground.Playground;
+import org.quorate.cli.target.LocalCluster;
 
 /** What {@code quorate up} says at its end: commands that can be typed as they stand. */
 final class UpHints {

@@ -17,7 +17,7 @@ import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.tools.Keygen;
+import org.quorate.tools.corosync.Keygen;
 
 /**
  * A folder with everything a cluster of local daemons needs and writes: {@code authkey}, {@code playground.properties} and for

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.recording;
 
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.recording;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.quorate.cli.command.CommandFailure;
 import org.quorate.daemon.DaemonReplay;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;

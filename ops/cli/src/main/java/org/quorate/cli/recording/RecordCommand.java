@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.recording;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.report.RecordingText;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.target.Target;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
+import org.quorate.tools.output.RecordedLog;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "record",
         description = "Write what a node's flight recorder holds into a file, for 'quorate replay'."
                 + " It has no keys in it, but the messages of the cluster, unless they are left out.")
-final class RecordCommand implements Callable<Integer> {
+public final class RecordCommand implements Callable<Integer> {
     /** Compressing and writing a few dozen MiB. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -56,7 +59,7 @@ final class RecordCommand implements Callable<Integer> {
         }
         try {
             Path place = withoutPayloads ? withoutPayloads(written) : file == null ? written : move(written, file);
-            System.out.println("Recorded in " + place + ": " + RecordingText.extent(ReplayCommand.read(place)));
+            System.out.println("Recorded in " + place + ": " + RecordedLog.extent(ReplayCommand.read(place)));
         } catch (DamagedRecordingException impossible) {
             throw new CommandFailure("what was recorded cannot be read: " + impossible.getMessage());
         }

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.recording;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,6 +6,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.RecordingJson;
 import org.quorate.cli.report.RecordingText;
 import org.quorate.cli.report.ReplaySteps;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description = "Run the node of a recording again and compare what it puts out with what it put out then."
                 + " Exit status 0 identical, 1 different or unreadable, 100 shown only, because the start is not held.")
-final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "Made by 'quorate record', a signal or a failure.")
     private Path file = Path.of("");
 

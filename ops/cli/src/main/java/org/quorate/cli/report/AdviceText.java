@@ -10,6 +10,7 @@ import org.quorate.diagnosis.advice.Measurements;
 import org.quorate.diagnosis.advice.TimeoutAdvice;
 import org.quorate.diagnosis.fact.Timeouts;
 import org.quorate.diagnosis.fact.Words;
+import org.quorate.tools.output.JsonDocument;
 
 /** What {@code quorate config advise} prints. */
 public final class AdviceText {

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.config.audit.Problem;
 import org.quorate.diagnosis.fact.Words;
+import org.quorate.tools.output.JsonDocument;
 
 /** What {@code quorate config check} prints. */
 public record AuditText(String file, ConfigurationAudit audit, boolean anyMachine) {

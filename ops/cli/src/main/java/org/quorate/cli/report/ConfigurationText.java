@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import org.quorate.config.key.EffectiveValue;
+import org.quorate.tools.output.JsonDocument;
 
 /** What {@code quorate config show} prints. */
 public final class ConfigurationText {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.quorate.config.audit.Change;
 import org.quorate.config.audit.ConfigurationDiff;
 import org.quorate.diagnosis.fact.Words;
+import org.quorate.tools.output.JsonDocument;
 
 /** What {@code quorate config diff} prints. */
 public final class DiffText {

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.fact.Words;
 import org.quorate.management.firewall.AllowList;
 import org.quorate.management.firewall.Dialect;
 import org.quorate.management.firewall.Port;
+import org.quorate.tools.output.JsonDocument;
 
 /** What {@code quorate firewall} prints. */
 public final class FirewallText {

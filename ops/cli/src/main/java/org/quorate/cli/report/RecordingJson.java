@@ -7,6 +7,7 @@ import java.util.List;
 import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
+import org.quorate.tools.output.JsonDocument;
 
 /** What {@code quorate replay --json} prints (docs/reference/json.md). */
 public final class RecordingJson {

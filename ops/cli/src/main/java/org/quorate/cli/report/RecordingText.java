@@ -11,6 +11,7 @@ import org.quorate.engine.NodeInput;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.knet.PacketText;
+import org.quorate.tools.output.RecordedLog;
 
 /** What {@code quorate record} and {@code quorate replay} print. */
 public final class RecordingText {
@@ -18,18 +19,6 @@ public final class RecordingText {
     private static final DateTimeFormatter TIME_OF_DAY = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
     private RecordingText() {}
-
-    /** For example {@code 1234 inputs in 61.2 s, from the start of the node on}. */
-    public static String extent(Recording recording) {
-        return String.format(
-                Locale.ROOT,
-                "%d inputs in %.1f s, %s",
-                recording.inputs(),
-                recording.durationNanos() / 1e9,
-                recording.hasStart()
-                        ? "from the start of the node on"
-                        : "the start of the node is not held any more, it can be shown but not run again");
-    }
 
     /** The summary of a replay. */
     public static String replay(Recording recording, ReplayTotals totals, Replay.Outcome outcome) {
@@ -44,7 +33,7 @@ public final class RecordingText {
                 .append(TIME.format(
                         Instant.ofEpochMilli(recording.startEpochMillis()).atZone(ZoneId.systemDefault())))
                 .append("\n  holds               ")
-                .append(extent(recording))
+                .append(RecordedLog.extent(recording))
                 .append(recording.hasPayloads() ? "" : "\n  payloads            left out, zeros are in their place")
                 .append("\n  came in             ")
                 .append(totals.inputs().entrySet().stream()

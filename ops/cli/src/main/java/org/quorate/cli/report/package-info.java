@@ -1,4 +1,4 @@
-/** State as text, exactly as the corosync tools print it. */
+/** The output of commands as text and JSON. */
 @NullMarked
 package org.quorate.cli.report;
 

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.simulate;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,10 +12,8 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.simulate.Timeline;
-import org.quorate.cli.simulate.TimelineHtml;
-import org.quorate.cli.simulate.TimelineJson;
-import org.quorate.cli.simulate.TimelineText;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.simulation.OperatorCluster;
 import org.quorate.simulation.RefusedClusterException;
 import org.quorate.simulation.device.QuorumDevices;
@@ -30,6 +28,7 @@ import org.quorate.simulation.scenario.ScenarioSyntaxException;
 import org.quorate.simulation.scenario.Setup;
 import org.quorate.simulation.scenario.Traffic;
 import org.quorate.simulation.scenario.Words;
+import org.quorate.simulation.timeline.Timeline;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -41,7 +40,7 @@ import picocli.CommandLine.Option;
                         + " had quorum and for how long nobody could write. Nothing real is touched."
                         + " Exit status 0; 1 if a check of the script"
                         + " does not hold; 102 if the cluster broke a promise.")
-final class SimulateCommand implements Callable<Integer> {
+public final class SimulateCommand implements Callable<Integer> {
     private static final Pattern DURATION = Pattern.compile("([0-9]+)(ms|s|m|h)");
     private static final int MOST_NODES = 250;
     private static final int DEFAULT_SECONDS = 60;

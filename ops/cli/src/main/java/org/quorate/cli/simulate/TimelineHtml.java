@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import org.quorate.simulation.OrderHistory;
+import org.quorate.simulation.timeline.NodeState;
+import org.quorate.simulation.timeline.Timeline;
 
 /** The timeline as one HTML page without anything from outside: an SVG with a bar a node, the messages, and the story as a table. */
 public final class TimelineHtml {

@@ -3,8 +3,10 @@ package org.quorate.cli.simulate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
-import org.quorate.cli.report.JsonDocument;
 import org.quorate.simulation.OrderHistory;
+import org.quorate.simulation.timeline.NodeState;
+import org.quorate.simulation.timeline.Timeline;
+import org.quorate.tools.output.JsonDocument;
 
 /** The timeline as one JSON object, schema {@code quorate.simulation} (docs/reference/json.md). Times are seconds of virtual time. */
 public final class TimelineJson {

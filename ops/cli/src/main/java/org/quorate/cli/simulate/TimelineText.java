@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.simulation.OrderHistory;
+import org.quorate.simulation.timeline.NodeState;
+import org.quorate.simulation.timeline.Timeline;
 
 /** The timeline for people at a terminal. */
 public final class TimelineText {

@@ -1,4 +1,4 @@
-/** What {@code quorate simulate} shows of a run: who was with whom, who had quorum, and for how long nobody could write. */
+/** The command {@code quorate simulate} and its output as text, JSON and HTML. */
 @NullMarked
 package org.quorate.cli.simulate;
 

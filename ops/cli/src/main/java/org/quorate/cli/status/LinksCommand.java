@@ -1,11 +1,15 @@
-package org.quorate.cli;
+package org.quorate.cli.status;
 
 import java.util.concurrent.Callable;
-import org.quorate.cli.report.JsonDocument;
-import org.quorate.cli.report.LinkText;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.command.Repetition;
+import org.quorate.cli.target.Target;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.LinkStatus;
+import org.quorate.tools.output.JsonDocument;
+import org.quorate.tools.output.LinkText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "links",
         description = "State of the links of one node, printed like corosync-cfgtool -s."
                 + " Exit status 0 all links up, 100 a link is down, 1 or 124 unknown.")
-final class LinksCommand implements Callable<Integer> {
+public final class LinksCommand implements Callable<Integer> {
     @Mixin
     private final Target target = new Target();
 

@@ -1,7 +1,9 @@
-package org.quorate.cli;
+package org.quorate.cli.status;
 
 import java.time.Duration;
-import org.quorate.cli.tools.ToolEnvironment;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.tools.corosync.ToolEnvironment;
 import picocli.CommandLine.Option;
 
 /** {@code --timeout}: how long a daemon may take to tell its state. */

@@ -1,12 +1,16 @@
-package org.quorate.cli;
+package org.quorate.cli.status;
 
 import java.util.concurrent.Callable;
-import org.quorate.cli.report.JsonDocument;
-import org.quorate.cli.report.QuorumText;
-import org.quorate.cli.tools.ToolEnvironment;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.command.Repetition;
+import org.quorate.cli.target.Target;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.QuorumStatus;
+import org.quorate.tools.corosync.ToolEnvironment;
+import org.quorate.tools.output.JsonDocument;
+import org.quorate.tools.output.QuorumText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "status",
         description = "Quorum, votes and members as one node sees them, printed like corosync-quorumtool -s."
                 + " Exit status 0 quorate, 2 not quorate, 1 or 124 unknown.")
-final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final Target target = new Target();
 

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.target;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,15 +10,17 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.playground.LocalFiles;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Observation;
 import org.quorate.cli.playground.Playground;
-import org.quorate.cli.tools.QuorumTool;
+import org.quorate.tools.corosync.QuorumTool;
 import picocli.CommandLine.Option;
 
 /** What the commands on a local cluster have in common. */
-final class LocalCluster {
+public final class LocalCluster {
 
     @Option(
             names = "--dir",
@@ -26,7 +28,7 @@ final class LocalCluster {
             description = "Folder of the local cluster (default: $XDG_RUNTIME_DIR/quorate-up-UID, else below /tmp).")
     private @Nullable Path chosen;
 
-    Path directory() {
+    public Path directory() {
         return (chosen == null ? Playground.defaultDirectory() : chosen)
                 .toAbsolutePath()
                 .normalize();
@@ -38,27 +40,27 @@ final class LocalCluster {
     }
 
     /** Whether the command line names it. */
-    boolean isChosen() {
+    public boolean isChosen() {
         return chosen != null;
     }
 
     /** What commands on it need to find it, with a blank in front; empty if it is in the default place. */
-    String option() {
+    public String option() {
         return chosen == null ? "" : " --dir " + directory();
     }
 
     /** {@code 'quorate COMMAND'} as it is to be typed for this cluster. */
-    String command(String command) {
+    public String command(String command) {
         return "'quorate " + command + option() + "'";
     }
 
     /** The end of a message about the machine's own cluster: how this one is asked, if it runs. */
-    String insteadOfMachine() throws CommandFailure {
+    public String insteadOfMachine() throws CommandFailure {
         return isRunning() ? "; for the local cluster in " + directory() + " add --node 1" : "";
     }
 
     /** Why nodes end without a word: they cannot write it. */
-    boolean isDiskFull() {
+    public boolean isDiskFull() {
         try {
             return Files.getFileStore(directory()).getUsableSpace() == 0;
         } catch (IOException unknown) {
@@ -66,20 +68,20 @@ final class LocalCluster {
         }
     }
 
-    boolean isRunning() throws CommandFailure {
+    public boolean isRunning() throws CommandFailure {
         Playground found = openPlayground();
         return found != null && !found.running().isEmpty();
     }
 
     /** A node that runs, or the first, so that it is said that it does not. */
-    LocalNode firstRunning() throws CommandFailure {
+    public LocalNode firstRunning() throws CommandFailure {
         Playground found = playground();
         List<LocalNode> running = found.running();
         return running.isEmpty() ? found.nodes().getFirst() : running.getFirst();
     }
 
     @Nullable
-    Playground openPlayground() throws CommandFailure {
+    public Playground openPlayground() throws CommandFailure {
         try {
             return Playground.open(directory());
         } catch (IOException unusable) {
@@ -88,7 +90,7 @@ final class LocalCluster {
     }
 
     /** Removes what an 'up' that was killed has begun; whether there was such a thing. */
-    boolean removeUnfinished() throws CommandFailure {
+    public boolean removeUnfinished() throws CommandFailure {
         try {
             return Playground.removeUnfinished(directory());
         } catch (IOException stays) {
@@ -97,7 +99,7 @@ final class LocalCluster {
     }
 
     /** The local cluster, which must exist. */
-    Playground playground() throws CommandFailure {
+    public Playground playground() throws CommandFailure {
         Playground found = openPlayground();
         if (found == null) {
             throw new CommandFailure("there is no local cluster in " + directory() + "; 'quorate up' makes one"
@@ -107,7 +109,7 @@ final class LocalCluster {
     }
 
     /** The node with the id, which must be one of the local cluster. */
-    static LocalNode node(Playground playground, int id) throws CommandFailure {
+    public static LocalNode node(Playground playground, int id) throws CommandFailure {
         LocalNode found = playground.node(id);
         if (found == null) {
             throw new CommandFailure(
@@ -119,12 +121,12 @@ final class LocalCluster {
     }
 
     /** The node's daemon, which must run. */
-    ProcessHandle daemon(LocalNode node) throws CommandFailure {
+    public ProcessHandle daemon(LocalNode node) throws CommandFailure {
         return node.process()
                 .orElseThrow(() -> new CommandFailure(node.name() + " does not run; " + command("start " + node.id())));
     }
 
-    Process start(LocalNode node) throws CommandFailure {
+    public Process start(LocalNode node) throws CommandFailure {
         String launcher = System.getProperty("org.quorate.launcher");
         if (launcher == null) {
             throw new CommandFailure("daemons can only be started through the quorate launcher");
@@ -137,7 +139,7 @@ final class LocalCluster {
     }
 
     /** Starts the node's part of the cluster file system, mounted if that is possible. One that runs already is returned: it connects to a new daemon by itself. */
-    ProcessHandle startFiles(LocalNode node) throws CommandFailure {
+    public ProcessHandle startFiles(LocalNode node) throws CommandFailure {
         ProcessHandle running = node.files().process().orElse(null);
         if (running != null) {
             return running;
@@ -156,7 +158,7 @@ final class LocalCluster {
     }
 
     /** Ends the node's part of the cluster file system, if it runs; in order, or by SIGKILL. */
-    static void endFiles(LocalNode node, boolean inOrder, Duration patience)
+    public static void endFiles(LocalNode node, boolean inOrder, Duration patience)
             throws CommandFailure, InterruptedException {
         for (ProcessHandle files : node.files().processes()) {
             boolean ended = inOrder ? LocalNode.stop(files, patience) : LocalNode.kill(files, patience);
@@ -172,12 +174,12 @@ final class LocalCluster {
     }
 
     /** Prints what corosync-quorumtool -s would on the node; returns its exit status. */
-    static int quorumStatus(LocalNode node) {
+    public static int quorumStatus(LocalNode node) {
         return new QuorumTool(Target.environmentOf(node::connect)).run(List.of("-s"));
     }
 
     /** Tells every change until the process is ended. */
-    static void follow(Playground playground) throws InterruptedException {
+    public static void follow(Playground playground) throws InterruptedException {
         DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss");
         Observation before = Observation.of(playground);
         while (true) {

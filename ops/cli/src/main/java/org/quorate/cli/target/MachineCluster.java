@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.target;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +12,7 @@ import org.quorate.config.file.ConfSyntaxException;
  * The cluster that the machine itself belongs to, whether its daemons run or not, as opposed to those of {@code quorate up}. Where there
  * is one, a command that names none means it: what a script asks about the machine is never answered by a cluster made for practice.
  */
-final class MachineCluster {
+public final class MachineCluster {
     private static final String CONTROL_SOCKET = "run/quorate/control.sock";
     private static final String FILES_SOCKET = "run/pve-cluster/control.sock";
     private static final String FILES_DATABASE = "var/lib/pve-cluster/config.db";
@@ -25,7 +25,7 @@ final class MachineCluster {
         this.root = root;
     }
 
-    static MachineCluster here() {
+    public static MachineCluster here() {
         return new MachineCluster(Path.of("/"));
     }
 
@@ -35,15 +35,15 @@ final class MachineCluster {
     }
 
     /** Of the cluster file system, if it is ours and runs as the machine's service. */
-    Path filesSocket() {
+    public Path filesSocket() {
         return root.resolve(FILES_SOCKET);
     }
 
-    Path filesDatabase() {
+    public Path filesDatabase() {
         return root.resolve(FILES_DATABASE);
     }
 
-    boolean exists() {
+    public boolean exists() {
         return Files.exists(controlSocket())
                 || Files.exists(filesSocket())
                 || Files.exists(filesDatabase())

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.target;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Playground;
 import org.quorate.diagnosis.fact.Program;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that say which cluster is looked at: the machine's own, or one of {@code quorate up}. */
-final class Patient {
+public final class Patient {
     private static final long ASKING_MS = 4400;
     /** On a machine so slow that the start has taken the time, a late answer is worth more than none. */
     private static final long LEAST_ASKING_MS = 3000;
@@ -50,12 +51,12 @@ final class Patient {
     private long ownId;
     private boolean hasAsked;
 
-    Survey survey() throws CommandFailure {
+    public Survey survey() throws CommandFailure {
         return survey(true);
     }
 
     /** @param asksOthers those of a local cluster are always looked at */
-    Survey survey(boolean asksOthers) throws CommandFailure {
+    public Survey survey(boolean asksOthers) throws CommandFailure {
         Gatherer gatherer = gatherer();
         if (!gatherers.isEmpty()) {
             return new PracticeSurvey(
@@ -70,7 +71,7 @@ final class Patient {
     }
 
     /** Of the node that asks. */
-    Gatherer gatherer() throws CommandFailure {
+    public Gatherer gatherer() throws CommandFailure {
         if (own == null) {
             own = isPractice()
                     ? ofPlayground()
@@ -107,7 +108,7 @@ final class Patient {
     }
 
     /** For asking, so that the answer is there within five seconds: the first one of the process's start. */
-    Duration nextBudget() {
+    public Duration nextBudget() {
         long spentMs = hasAsked ? 0 : Gatherer.processAgeMs();
         hasAsked = true;
         return Duration.ofMillis(Math.max(ASKING_MS - spentMs, LEAST_ASKING_MS));

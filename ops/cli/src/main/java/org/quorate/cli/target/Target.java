@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.target;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -19,18 +19,20 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.StatusCode;
-import org.quorate.cli.fs.ByteNames;
-import org.quorate.cli.libqb.LibqbAccess;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.playground.LocalNode;
-import org.quorate.cli.tools.ToolEnvironment;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
+import org.quorate.host.ByteNames;
+import org.quorate.tools.corosync.ToolEnvironment;
+import org.quorate.tools.libqb.LibqbAccess;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that say which daemon, and the way to it. */
-final class Target {
+public final class Target {
     /** Name service that does not answer must not hold up a status. */
     private static final long NAME_BUDGET_MS = 200;
 
@@ -53,7 +55,7 @@ final class Target {
 
     private final MachineCluster machine;
 
-    Target() {
+    public Target() {
         this(MachineCluster.here());
     }
 
@@ -62,7 +64,7 @@ final class Target {
     }
 
     /** Takes these options out of a compatible tool's words and returns the rest. Not by picocli, which takes longer than the tool. */
-    List<String> takeOptions(List<String> words) throws CommandFailure {
+    public List<String> takeOptions(List<String> words) throws CommandFailure {
         List<String> rest = new ArrayList<>();
         for (Iterator<String> each = words.iterator(); each.hasNext(); ) {
             String word = each.next();
@@ -85,12 +87,12 @@ final class Target {
     }
 
     /** Whether the command line says which daemon. */
-    boolean isNamed() {
+    public boolean isNamed() {
         return node != null || socket != null || local.isChosen();
     }
 
     /** To the daemon meant, by its control socket if that is possible. */
-    ClusterAccess connect(Duration budget) throws CommandFailure, ClusterAccessException {
+    public ClusterAccess connect(Duration budget) throws CommandFailure, ClusterAccessException {
         ClusterAccess own = isNamed() ? null : machinesDaemon(budget);
         return own != null ? own : ControlClient.connect(controlSocket(), budget);
     }
@@ -105,7 +107,7 @@ final class Target {
     }
 
     /** To the daemon meant, for what the control socket does not offer. */
-    LibqbAccess connectLibqb(Duration budget) throws ClusterAccessException {
+    public LibqbAccess connectLibqb(Duration budget) throws ClusterAccessException {
         try {
             LibqbAccess own = isNamed() ? null : machinesLibqb(budget);
             if (own != null) {
@@ -213,17 +215,17 @@ final class Target {
     }
 
     /** The daemon is looked for when a tool wants it, not for its help. */
-    ToolEnvironment toolEnvironment() {
+    public ToolEnvironment toolEnvironment() {
         return environmentOf(this::connectTool);
     }
 
     /** For the tools, over this process's streams. */
-    static ToolEnvironment environmentOf(ToolEnvironment.Connector connector) {
+    public static ToolEnvironment environmentOf(ToolEnvironment.Connector connector) {
         return new ToolEnvironment(System.out, System.err, connector, Target::now, Target::nameOf);
     }
 
     /** What a command says when the daemon could not be asked: the state is unknown, never empty. */
-    static CommandFailure unknown(ClusterAccessException failed) {
+    public static CommandFailure unknown(ClusterAccessException failed) {
         int exitCode = failed.status() == StatusCode.TIMEOUT ? ExitCode.TIMEOUT : ExitCode.ERROR;
         return new CommandFailure(exitCode, "state unknown: " + failed.getMessage());
     }

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.playground.Playground;
+import org.quorate.cli.target.LocalCluster;
 import picocli.CommandLine;
 
 /** What people copy from the end of {@code quorate up}. */

@@ -1,4 +1,4 @@
-package org.quorate.cli;
+package org.quorate.cli.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.cli.command.CommandFailure;
 
 /** Whose state a command asks for that names no node: the machine's, if the machine belongs to a cluster, running or not. */
 final class MachineClusterTest {

@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -8,16 +8,15 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.libqb.LibqbAccess;
-import org.quorate.cli.libqb.RemoteMap;
-import org.quorate.cli.report.RecordedLog;
-import org.quorate.cli.report.RecordingText;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
 import org.quorate.host.StandardPaths;
+import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.libqb.RemoteMap;
+import org.quorate.tools.output.RecordedLog;
 
 /** corosync-blackbox (spec 50 §20): of our daemon the flight recorder, of corosync its own black box. */
 public final class Blackbox {
@@ -124,7 +123,7 @@ public final class Blackbox {
     private int print(Path file) {
         try {
             Recording recording = Recording.read(Files.readAllBytes(file));
-            environment.out().println("Dumping the contents of " + file + ": " + RecordingText.extent(recording));
+            environment.out().println("Dumping the contents of " + file + ": " + RecordedLog.extent(recording));
             RecordedLog.print(recording, environment.out());
             return 0;
         } catch (IOException unreadable) {

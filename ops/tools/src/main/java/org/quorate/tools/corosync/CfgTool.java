@@ -1,16 +1,16 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.quorate.base.StatusCode;
-import org.quorate.cli.report.JsonDocument;
-import org.quorate.cli.report.LinkText;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.LinkStatus;
+import org.quorate.tools.output.JsonDocument;
+import org.quorate.tools.output.LinkText;
 
 /** corosync-cfgtool (spec 50 §14), with {@code --json} besides. */
 public final class CfgTool {

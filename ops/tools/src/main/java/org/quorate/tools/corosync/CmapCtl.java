@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.cli.fs.ByteNames;
-import org.quorate.cli.libqb.LibqbAccess;
-import org.quorate.cli.report.JsonDocument;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.host.ByteNames;
+import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.output.JsonDocument;
 
 /** corosync-cmapctl (spec 50 §16), with {@code --json} besides. */
 public final class CmapCtl {

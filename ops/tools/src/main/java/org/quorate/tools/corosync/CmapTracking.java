@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.io.IOException;
 import java.util.List;
@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.libqb.LibqbAccess;
-import org.quorate.cli.libqb.RemoteMap;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.libqb.RemoteMap;
 
 /**
  * {@code corosync-cmapctl -t} and {@code -T} (spec 50 §16).

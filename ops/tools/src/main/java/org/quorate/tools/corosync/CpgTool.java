@@ -1,13 +1,13 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.cli.libqb.GroupEntry;
-import org.quorate.cli.libqb.LibqbAccess;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.tools.libqb.GroupEntry;
+import org.quorate.tools.libqb.LibqbAccess;
 
 /** corosync-cpgtool (spec 50 §17). */
 public final class CpgTool {

@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.io.File;
 import java.io.IOException;
@@ -16,11 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
-import org.quorate.cli.libqb.LibqbAccess;
-import org.quorate.cli.notify.NoticeOutputs;
-import org.quorate.cli.notify.NoticeSource;
-import org.quorate.cli.notify.SystemBus;
-import org.quorate.cli.notify.TrapSender;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.host.HostName;
 import org.quorate.posix.event.Epoll;
@@ -30,6 +25,11 @@ import org.quorate.posix.event.ProcessSignal;
 import org.quorate.posix.event.Signals;
 import org.quorate.posix.local.Syslog;
 import org.quorate.posix.local.SystemdNotify;
+import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.notify.NoticeOutputs;
+import org.quorate.tools.notify.NoticeSource;
+import org.quorate.tools.notify.SystemBus;
+import org.quorate.tools.notify.TrapSender;
 
 /** corosync-notifyd (spec 50 §19). */
 public final class Notifyd {

@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.util.List;
 import java.util.Map;
@@ -7,11 +7,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
-import org.quorate.cli.report.JsonDocument;
-import org.quorate.cli.report.QuorumText;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.QuorumStatus;
+import org.quorate.tools.output.JsonDocument;
+import org.quorate.tools.output.QuorumText;
 
 /** corosync-quorumtool (spec 50 §15), with {@code --json} besides. */
 public final class QuorumTool {

@@ -1,12 +1,12 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.function.Supplier;
-import org.quorate.cli.report.QuorumText;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.tools.output.QuorumText;
 
 /**
  * What a tool is given instead of the process it runs in.

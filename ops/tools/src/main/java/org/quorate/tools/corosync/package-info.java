@@ -1,5 +1,5 @@
 /** The corosync tools by their own names, with their exact options, texts and exit statuses (spec 50 §13-§20). */
 @NullMarked
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package org.quorate.cli.libqb;
+package org.quorate.tools.libqb;
 
 import java.util.List;
 

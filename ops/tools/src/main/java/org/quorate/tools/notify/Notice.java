@@ -1,4 +1,4 @@
-package org.quorate.cli.notify;
+package org.quorate.tools.notify;
 
 /** Something that happened in the cluster. Ids are unsigned; states are the words that are sent. */
 public sealed interface Notice {

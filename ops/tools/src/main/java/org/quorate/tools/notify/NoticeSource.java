@@ -1,4 +1,4 @@
-package org.quorate.cli.notify;
+package org.quorate.tools.notify;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -7,12 +7,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cli.libqb.LibqbAccess;
-import org.quorate.cli.libqb.RemoteMap;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.libqb.RemoteMap;
 
 /** Makes notices of the daemon's events, and tells them one at a time. */
 public final class NoticeSource {

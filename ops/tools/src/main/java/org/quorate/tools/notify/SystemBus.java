@@ -1,4 +1,4 @@
-package org.quorate.cli.notify;
+package org.quorate.tools.notify;
 
 import java.io.Closeable;
 import java.io.IOException;

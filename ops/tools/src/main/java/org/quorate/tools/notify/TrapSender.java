@@ -1,4 +1,4 @@
-package org.quorate.cli.notify;
+package org.quorate.tools.notify;
 
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -1,5 +1,5 @@
 /** What corosync-notifyd tells, and where to: the log, SNMP traps, signals of D-Bus (spec 50 §19). */
 @NullMarked
-package org.quorate.cli.notify;
+package org.quorate.tools.notify;
 
 import org.jspecify.annotations.NullMarked;

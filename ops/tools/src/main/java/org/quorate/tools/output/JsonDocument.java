@@ -1,4 +1,4 @@
-package org.quorate.cli.report;
+package org.quorate.tools.output;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,7 +32,7 @@ public final class JsonDocument {
         return JsonNodeFactory.instance.objectNode().put("schema", schema).put("version", VERSION);
     }
 
-    static String headed(String schema, ObjectNode... parts) {
+    public static String headed(String schema, ObjectNode... parts) {
         ObjectNode json = begin(schema);
         for (ObjectNode part : parts) {
             json.setAll(part);

@@ -1,4 +1,4 @@
-package org.quorate.cli.report;
+package org.quorate.tools.output;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package org.quorate.cli.report;
+package org.quorate.tools.output;
 
 import java.time.ZonedDateTime;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package org.quorate.cli.report;
+package org.quorate.tools.output;
 
 import java.io.PrintStream;
 import java.time.Instant;
@@ -14,6 +14,18 @@ public final class RecordedLog {
             DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
 
     private RecordedLog() {}
+
+    /** For example {@code 1234 inputs in 61.2 s, from the start of the node on}. */
+    public static String extent(Recording recording) {
+        return String.format(
+                Locale.ROOT,
+                "%d inputs in %.1f s, %s",
+                recording.inputs(),
+                recording.durationNanos() / 1e9,
+                recording.hasStart()
+                        ? "from the start of the node on"
+                        : "the start of the node is not held any more, it can be shown but not run again");
+    }
 
     public static void print(Recording recording, PrintStream out) throws DamagedRecordingException {
         recording.visit(input -> {

@@ -1,4 +1,4 @@
-package org.quorate.cli.qdevice;
+package org.quorate.tools.qdevice;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import org.quorate.cli.tools.GetOpt;
-import org.quorate.cli.tools.HelpText;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.daemons.certificates.Authority;
 import org.quorate.qdevice.daemons.certificates.NodeStore;
 import org.quorate.qdevice.daemons.certificates.NssStore;
 import org.quorate.qdevice.daemons.certificates.SshSetup;
+import org.quorate.tools.corosync.GetOpt;
+import org.quorate.tools.corosync.HelpText;
 
 /** corosync-qnetd-certutil and corosync-qdevice-net-certutil (spec 80 §5.3, §5.4). */
 final class Certutil {

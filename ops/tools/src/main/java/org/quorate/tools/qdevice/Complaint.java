@@ -1,4 +1,4 @@
-package org.quorate.cli.qdevice;
+package org.quorate.tools.qdevice;
 
 /** Ends a program with the original's words and status. */
 final class Complaint extends Exception {

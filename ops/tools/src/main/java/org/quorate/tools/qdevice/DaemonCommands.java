@@ -1,4 +1,4 @@
-package org.quorate.cli.qdevice;
+package org.quorate.tools.qdevice;
 
 import java.io.IOException;
 import java.util.List;
@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.cli.tools.GetOpt;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
@@ -20,6 +19,7 @@ import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.Coded;
 import org.quorate.qdevice.wire.MessageKind;
 import org.quorate.qdevice.wire.TlsMode;
+import org.quorate.tools.corosync.GetOpt;
 
 /** The command lines of the two daemons (spec 80 §10.3). */
 final class DaemonCommands {

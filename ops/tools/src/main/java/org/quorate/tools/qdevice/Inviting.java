@@ -1,4 +1,4 @@
-package org.quorate.cli.qdevice;
+package org.quorate.tools.qdevice;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,15 +8,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.quorate.base.IpAddress;
-import org.quorate.cli.tools.GetOpt;
-import org.quorate.cli.tools.HelpText;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.host.HostName;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
 import org.quorate.qdevice.daemons.certificates.Authority;
 import org.quorate.qdevice.daemons.certificates.NssStore;
 import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 import org.quorate.qdevice.device.ServerAddress;
+import org.quorate.tools.corosync.GetOpt;
+import org.quorate.tools.corosync.HelpText;
 
 /** {@code quorate qnetd invite}. The word alone is on the standard output, for scripts. */
 final class Inviting {
@@ -42,7 +42,8 @@ final class Inviting {
                 "quorate: give the cluster's name: up to 64 letters, digits, '.', '_' and '-'");
         long minutes = SettingText.number(
                 options.getOrDefault('m', "30"), 1, 7 * 24 * 60, "--minutes must be from 1 to 10080");
-        String host = options.containsKey('a') ? options.get('a') : ownAddress();
+        String given = options.get('a');
+        String host = given == null ? ownAddress() : given;
         Complaint.unless(
                 host.matches(QnetdInvitation.HOST),
                 WRONG_USE,
@@ -73,9 +74,6 @@ final class Inviting {
     }
 
     private static String ownAddress() throws IOException {
-        return LinuxMachine.INSTANCE
-                .addressOf(LinuxMachine.INSTANCE.name())
-                .map(IpAddress::toString)
-                .orElse("");
+        return HostName.addressOf(HostName.shortName()).map(IpAddress::toString).orElse("");
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.cli.qdevice;
+package org.quorate.tools.qdevice;
 
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import org.quorate.cli.tools.GetOpt;
-import org.quorate.cli.tools.HelpText;
 import org.quorate.qdevice.UnusableSetting;
 import org.quorate.qdevice.daemons.process.DaemonLog;
+import org.quorate.tools.corosync.GetOpt;
+import org.quorate.tools.corosync.HelpText;
 
 /** The six programs of corosync-qdevice and corosync-qnetd, by their names without {@code corosync-}. */
 public final class QdeviceCommands {

@@ -1,13 +1,13 @@
-package org.quorate.cli.qdevice;
+package org.quorate.tools.qdevice;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import org.quorate.cli.tools.GetOpt;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.daemons.process.ToolSocket;
+import org.quorate.tools.corosync.GetOpt;
 
 /** corosync-qnetd-tool and corosync-qdevice-tool (spec 80 §10.1, §10.2). */
 final class StatusTool {

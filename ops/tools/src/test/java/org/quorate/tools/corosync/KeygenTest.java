@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

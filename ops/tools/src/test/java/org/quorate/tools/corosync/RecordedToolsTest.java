@@ -1,4 +1,4 @@
-package org.quorate.cli.tools;
+package org.quorate.tools.corosync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.StatusCode;
-import org.quorate.cli.libqb.GroupEntry;
-import org.quorate.cli.libqb.LibqbAccess;
 import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.tools.libqb.GroupEntry;
+import org.quorate.tools.libqb.LibqbAccess;
 
 /**
  * The tools against what the originals printed in the same state of the cluster: standard output, standard error and exit

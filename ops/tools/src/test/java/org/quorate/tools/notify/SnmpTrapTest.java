@@ -1,4 +1,4 @@
-package org.quorate.cli.notify;
+package org.quorate.tools.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

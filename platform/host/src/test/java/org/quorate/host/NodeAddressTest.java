@@ -1,4 +1,4 @@
-package org.quorate.pmxcfs;
+package org.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.IpAddress;
 
 /** Which address a node tells the others. */
-class LocalNodeTest {
+class NodeAddressTest {
     private static Optional<String> reachable(String... addresses) {
         List<IpAddress> found = Arrays.stream(addresses)
                 .map(text -> Objects.requireNonNull(IpAddress.parse(text)))
                 .toList();
-        return LocalNode.reachable(found);
+        return HostName.firstReachable(found).map(IpAddress::toString);
     }
 
     @Test
