@@ -1,7 +1,7 @@
 # An operator has switched the wrong interface off.
 # machine: 2
 # finding: QR-LINK-001
-# runs: soak check
+# recorded: quorate
 
 harm() {
     ip link set eth1 down

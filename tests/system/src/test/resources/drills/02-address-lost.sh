@@ -1,7 +1,7 @@
 # The lease of an address has ended.
 # machine: 3
 # finding: QR-LINK-002
-# runs: soak check
+# recorded: quorate
 
 harm() {
     ip address del 10.77.1.3/24 dev eth1

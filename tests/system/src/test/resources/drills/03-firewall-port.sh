@@ -1,7 +1,8 @@
 # A new rule drops the second link's port.
 # machine: 2
 # finding: QR-LINK-003
-# runs: soak check real
+# recorded: quorate corosync
+# live: quorate
 
 harm() {
     nft 'add table inet site; add chain inet site input { type filter hook input priority 0; policy accept; }'

@@ -1,7 +1,7 @@
 # A rule drops what goes to one node, so the link works one way.
 # machine: 3
 # finding: QR-LINK-003
-# runs: soak
+# recorded: quorate
 
 harm() {
     nft 'add table inet site; add chain inet site output { type filter hook output priority 0; policy accept; }'

@@ -1,7 +1,7 @@
 # A rule that was meant for a test loses a fifth of the packets.
 # machine: 2
 # finding: QR-LINK-003
-# runs: soak check
+# recorded: quorate
 
 harm() {
     nft 'add table inet site; add chain inet site input { type filter hook input priority 0; policy accept; }'

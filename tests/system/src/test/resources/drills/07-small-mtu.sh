@@ -1,7 +1,7 @@
 # One node has kept the MTU of a tunnel.
 # machine: 2
 # finding: QR-LINK-004
-# runs: soak
+# recorded: quorate
 
 harm() {
     ip link set eth1 mtu 1300

@@ -1,7 +1,7 @@
 # A limit for backups is on the interface of the ring.
 # machine: 3
 # finding: QR-LINK-005
-# runs: soak check
+# recorded: quorate
 
 harm() {
     tc qdisc add dev eth1 root tbf rate 200kbit burst 2kb latency 100ms

@@ -1,7 +1,7 @@
 # A route swallows what goes to one node.
 # machine: 2
 # finding: QR-LINK-011
-# runs: soak
+# recorded: quorate
 
 harm() {
     ip route add blackhole 10.77.1.1/32

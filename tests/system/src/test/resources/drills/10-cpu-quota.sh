@@ -1,7 +1,7 @@
 # Somebody has limited the service.
 # machine: 3
 # finding: QR-NODE-003
-# runs: soak check
+# recorded: quorate
 
 harm() {
     systemctl set-property corosync CPUQuota=30%

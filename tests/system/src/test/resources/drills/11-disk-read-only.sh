@@ -1,7 +1,8 @@
 # The disk of the engine's state has become read-only.
 # machine: 2
 # finding: QR-DISK-002
-# runs: soak check
+# recorded: quorate
+# live: quorate
 
 harm() {
     mount -t tmpfs -o size=600M state /var/lib/corosync

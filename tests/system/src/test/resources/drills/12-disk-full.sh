@@ -1,7 +1,7 @@
 # A dump has filled the disk.
 # machine: 3
 # finding: QR-DISK-001
-# runs: soak
+# recorded: quorate
 
 harm() {
     mount -t tmpfs -o size=20M state /var/lib/corosync

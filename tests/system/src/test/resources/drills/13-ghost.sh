@@ -1,7 +1,8 @@
 # A node was removed by hand, and its directory was forgotten.
 # machine: 2
 # finding: QR-JOIN-003
-# runs: soak check
+# recorded: quorate
+# live: quorate
 
 harm() {
     mkdir -p /etc/pve/nodes/old/qemu-server

@@ -1,7 +1,7 @@
 # Expected votes were raised for nodes that never came.
 # machine: 3
 # finding: QR-QUORUM-003
-# runs: soak check
+# recorded: quorate
 
 harm() {
     corosync-quorumtool -e 5

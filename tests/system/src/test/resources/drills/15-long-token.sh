@@ -1,7 +1,7 @@
 # A timeout was copied from a forum.
 # machine: 2
 # finding: QR-TIME-002
-# runs: soak check
+# recorded: quorate
 
 harm() {
     publish 's/^totem {/&\n  token: 30000/'

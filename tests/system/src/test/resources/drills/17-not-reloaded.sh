@@ -1,7 +1,7 @@
 # The file was changed on all nodes, and nobody had it read.
 # machine: 2
 # finding: QR-CONF-011
-# runs: soak
+# recorded: quorate
 
 harm() {
     on_all "sed -i 's/^totem {/&\n  join: 60/' /etc/corosync/corosync.conf"

@@ -2,7 +2,7 @@
 # machine: 3
 # finding: QR-FS-001
 # asked: there, for from another node ssh needs root's password while the keys cannot be read
-# runs: soak check
+# recorded: quorate
 
 harm() {
     kill -STOP "$(pidof pmxcfs)"

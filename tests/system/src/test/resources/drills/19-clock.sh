@@ -1,7 +1,7 @@
 # A node's clock is ten minutes ahead.
 # machine: 2
 # finding: QR-NODE-007
-# runs: soak
+# recorded: quorate
 
 harm() {
     mkdir -p /run/systemd/system/quorate-api.service.d

@@ -1,7 +1,7 @@
 # A firewall was switched on that knows only TCP and ping.
 # machine: 3
 # finding: QR-LINK-003
-# runs: soak check
+# recorded: quorate
 
 harm() {
     nft 'add table inet site; add chain inet site input { type filter hook input priority 0; policy drop; }'

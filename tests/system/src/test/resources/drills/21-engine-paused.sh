@@ -1,7 +1,7 @@
 # The engine was stopped by a signal.
 # machine: 2
 # finding: QR-NODE-002
-# runs: soak check
+# recorded: quorate
 
 harm() {
     kill -STOP "$(pidof corosync)"

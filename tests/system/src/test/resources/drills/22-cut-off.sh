@@ -1,7 +1,7 @@
 # A machine has lost all its networks.
 # machine: 3
 # finding: QR-NODE-008
-# runs: soak
+# recorded: quorate
 
 harm() {
     ip link set eth0 down

@@ -1,7 +1,7 @@
 # A node that was only cut off has been told to expect one vote.
 # machine: 3
 # finding: QR-QUORUM-001
-# runs: soak
+# recorded: quorate
 
 harm() {
     nft 'add table inet site; add chain inet site input { type filter hook input priority 0; policy accept; }'

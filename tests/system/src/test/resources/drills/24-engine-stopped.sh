@@ -1,7 +1,8 @@
 # The engine was stopped for maintenance, and forgotten.
 # machine: 2
 # finding: QR-SVC-001
-# runs: soak check real
+# recorded: quorate corosync
+# live: corosync
 
 harm() {
     systemctl stop corosync

@@ -1,7 +1,7 @@
 # An upgrade has left the service masked.
 # machine: 3
 # finding: QR-SVC-001
-# runs: soak
+# recorded: quorate
 
 harm() {
     systemctl mask --now corosync

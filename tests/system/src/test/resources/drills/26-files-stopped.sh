@@ -1,7 +1,7 @@
 # The file system was stopped.
 # machine: 3
 # finding: QR-SVC-002
-# runs: soak check
+# recorded: quorate
 
 harm() {
     systemctl stop pve-cluster

@@ -1,7 +1,7 @@
 # Both services are down, and have to come up in order.
 # machine: 2
 # finding: QR-SVC-001
-# runs: soak
+# recorded: quorate
 
 harm() {
     systemctl stop pve-cluster corosync

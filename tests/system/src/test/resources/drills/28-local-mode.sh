@@ -1,7 +1,7 @@
 # The file system was left in local mode after a repair.
 # machine: 2
 # finding: QR-FS-002
-# runs: soak
+# recorded: quorate
 
 harm() {
     systemctl stop pve-cluster

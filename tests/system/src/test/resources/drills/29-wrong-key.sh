@@ -1,7 +1,7 @@
 # corosync-keygen was run on one node.
 # machine: 2
 # finding: QR-CONF-006
-# runs: soak check real
+# recorded: quorate corosync
 
 harm() {
     corosync-keygen

@@ -1,7 +1,7 @@
 # The key was cleaned away.
 # machine: 3
 # finding: QR-CONF-003
-# runs: soak
+# recorded: quorate
 
 harm() {
     rm /etc/corosync/authkey

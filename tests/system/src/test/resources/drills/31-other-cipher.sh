@@ -1,7 +1,7 @@
 # One node got another cipher.
 # machine: 3
 # finding: QR-CONF-005
-# runs: soak
+# recorded: quorate
 
 harm() {
     sed -i 's/^totem {/&\n  crypto_cipher: aes128/' /etc/corosync/corosync.conf

@@ -1,7 +1,7 @@
 # A file was put back by hand from a backup.
 # machine: 3
 # finding: QR-CONF-010
-# runs: soak
+# recorded: quorate
 
 harm() {
     sed -i 's/config_version: .*/config_version: 1/' /etc/corosync/corosync.conf

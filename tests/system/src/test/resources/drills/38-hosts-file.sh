@@ -1,7 +1,7 @@
 # The node list has a name, and one machine has another address for it.
 # machine: 2
 # finding: QR-CONF-002
-# runs: soak
+# recorded: quorate
 
 harm() {
     on_all "echo 10.77.1.1 ring1 >>/etc/hosts; sed -i 's/10.77.1.1$/ring1/' /etc/corosync/corosync.conf"

@@ -1,5 +1,13 @@
 # What every drill can use. A drill is run by root on its machine: first harm(); then the doctor's command is pasted; then by_hand() does
 # what no command can; then tidy() leaves the cluster as the next drill expects it.
+#
+# A drill starts with these header lines, of which the last two are optional:
+#   machine    the number of the machine that it runs on
+#   finding    the code that the doctor must name first
+#   recorded   the rings, quorate and corosync, on which its facts are recorded for RecordedDrillsTest
+#   live       the ring on which every ./check runs it; ./check --soak runs all drills on both
+#   asked      "there" if the doctor must be asked on the drill's own machine
+# If a drill changes something new on a machine, restore.sh must undo that.
 set -e
 
 by_hand() { :; }

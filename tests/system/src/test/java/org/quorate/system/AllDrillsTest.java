@@ -1,26 +1,38 @@
 package org.quorate.system;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-/** Every drill, on a ring of Quorate and on one of corosync. */
+/** Every drill, on a ring of Quorate and on one of corosync. With {@code -Dinterop.record=true} it rewrites the recordings instead. */
 @Tag("soak")
 class AllDrillsTest extends DoctorStory {
-    @Test
+    @TestFactory
     @Order(1)
-    void onARingOfQuorate() throws IOException {
+    Stream<DynamicTest> onARingOfQuorate() throws IOException {
         formCluster(() -> Deadline.seconds(1).elapse());
-        awaitHealth(one);
-        runDrills("soak");
+        return allDrills(Drill.Ring.QUORATE);
     }
 
-    @Test
+    @TestFactory
     @Order(2)
-    void onARingOfCorosync() throws IOException {
+    Stream<DynamicTest> onARingOfCorosync() throws IOException {
         changeToRealCorosync();
-        awaitHealth(one);
-        runDrills("soak");
+        return allDrills(Drill.Ring.COROSYNC);
+    }
+
+    private Stream<DynamicTest> allDrills(Drill.Ring ring) throws IOException {
+        DoctorVisit healthy = awaitHealth(one);
+        if (!DrillRecording.IS_ON) {
+            return tests(ring, Drill.all(), _ -> true);
+        }
+        DrillRecording.write(ring, "healthy", healthy.facts(), "");
+        List<Drill> recorded =
+                Drill.all().stream().filter(drill -> drill.isRecordedOn(ring)).toList();
+        return recorded.isEmpty() ? Stream.empty() : tests(ring, recorded, _ -> false);
     }
 }

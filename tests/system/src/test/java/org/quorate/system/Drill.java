@@ -5,55 +5,102 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A script of {@code resources/drills} that breaks a cluster in one way.
+ * A script in {@code resources/drills} that injects one fault into a cluster. {@code common.sh} there describes the header lines.
  *
- * @param machine that it runs on
- * @param finding the code that the doctor has to name first
- * @param runs {@code check}: in every run of the tests; {@code real}: there on a ring of corosync, too; {@code soak}: on both in the long run
+ * @param name the file's name without its extension, which starts with two digits
  */
-record Drill(String name, int machine, String finding, List<String> runs, String script) {
+record Drill(String name, String script) {
+    /** The program that runs the ring on all three machines. */
+    enum Ring {
+        QUORATE,
+        COROSYNC;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     private static final Path HOME = Path.of("src/test/resources/drills");
 
-    /** In their order; {@code -Dinterop.drills=REGEX} chooses among all by name. */
-    static List<Drill> of(String run) throws IOException {
-        String chosen = System.getProperty("interop.drills");
+    /** Returns all drills in their order, or those whose names match {@code -Dinterop.drills=REGEX}. */
+    static List<Drill> all() throws IOException {
+        String chosen = System.getProperty("interop.drills", ".*");
         List<Drill> drills = new ArrayList<>();
         try (Stream<Path> files = Files.list(HOME)) {
-            for (Path file :
-                    files.filter(each -> !each.endsWith("common.sh")).sorted().toList()) {
-                String text = Files.readString(file);
-                drills.add(new Drill(
-                        String.valueOf(file.getFileName()).replace(".sh", ""),
-                        Integer.parseInt(header(text, "machine")),
-                        header(text, "finding"),
-                        List.of(header(text, "runs").split(" ")),
-                        Files.readString(HOME.resolve("common.sh")) + text));
+            for (Path file : files.sorted().toList()) {
+                String name = String.valueOf(file.getFileName()).replace(".sh", "");
+                if (name.matches("\\d\\d-.*") && name.matches(chosen)) {
+                    drills.add(new Drill(name, read(name)));
+                }
             }
         }
-        return drills.stream()
-                .filter(drill -> chosen == null ? drill.runs.contains(run) : drill.name.matches(chosen))
+        return drills;
+    }
+
+    /** Returns the drills that every check runs on a ring, unless {@code -Dinterop.drills} chooses others. */
+    static List<Drill> live(Ring ring) throws IOException {
+        return all().stream()
+                .filter(drill -> System.getProperty("interop.drills") != null
+                        || drill.header("live").contains(ring.toString()))
                 .toList();
     }
 
-    private static String header(String text, String name) {
-        return Pattern.compile("(?m)^# " + name + ": (.*)$")
-                .matcher(text)
+    /** Returns the shell text that runs a function of {@code restore.sh}. */
+    static String restoreCall(String function) throws IOException {
+        return read("restore") + '\n' + function;
+    }
+
+    private static String read(String name) throws IOException {
+        return Files.readString(HOME.resolve("common.sh")) + Files.readString(HOME.resolve(name + ".sh"));
+    }
+
+    private List<String> header(String key) {
+        return Pattern.compile("(?m)^# " + key + ": (.*)$")
+                .matcher(script)
                 .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+                .flatMap(line -> Stream.of(line.group(1).split("[ ,]+")))
+                .toList();
     }
 
-    /** The line for a shell that runs one of its functions. */
-    String call(String function) {
-        return script + '\n' + function;
+    /** Returns the number of the machine that the script runs on. */
+    int machine() {
+        return Integer.parseInt(header("machine").getFirst());
     }
 
-    boolean needsHands() {
+    /** Returns the number of the machine whose doctor is asked, which rotates from drill to drill. */
+    int askedMachine() {
+        // A node that is cut off, or whose service alone has the wrong time, sees a different fault.
+        if (needsManualAction()) {
+            return 1;
+        }
+        return header("asked").contains("there") ? machine() : 1 + Integer.parseInt(name.substring(0, 2)) % 3;
+    }
+
+    /** Returns the code that the doctor must name first. */
+    String finding() {
+        return header("finding").getFirst();
+    }
+
+    boolean isRecordedOn(Ring ring) {
+        return header("recorded").contains(ring.toString());
+    }
+
+    /** Returns the shell text that runs some of the script's functions. */
+    String call(String functions) {
+        return script + '\n' + functions;
+    }
+
+    boolean needsManualAction() {
         return script.contains("by_hand() {\n");
+    }
+
+    boolean needsTidying() {
+        return script.contains("tidy() {\n");
     }
 }

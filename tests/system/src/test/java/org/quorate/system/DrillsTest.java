@@ -2,32 +2,42 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-/** The doctor on machines: quiet on a healthy cluster, and right on a broken one, be its engines Quorate or corosync. */
+/**
+ * The doctor on machines: quiet on a healthy cluster, and right on a broken one, be its engines Quorate or corosync. The five drills here
+ * show that facts are gathered correctly; {@code RecordedDrillsTest} of the module {@code diagnosis} replays all the others.
+ */
 class DrillsTest extends DoctorStory {
     @Test
     @Order(1)
-    void aJoinIsNoFinding() {
+    void aJoinIsNoFinding() throws IOException {
         // until the third has its vote, two nodes do have no margin
-        formCluster(() -> assertThat(lasting(one)).isSubsetOf("QR-QUORUM-004", "QR-DISK-003"));
-        room.all().forEach(this::awaitHealth);
+        formCluster(() -> assertThat(lasting(one)).isSubsetOf("QR-QUORUM-004"));
+        MachineRoom.inParallel(room.all(), DoctorStory::awaitHealth);
         one.await("quorate doctor --cluster | grep 'pvhp3 (node 3) .* 4 of 4 links up'");
     }
 
     @Test
     @Order(2)
     void norIsLoadNorARestart() {
-        room.all()
-                .forEach(
-                        machine -> machine.output(
-                                "systemd-run --unit load sh -c 'while :; do head -c 100000 /dev/zero >/etc/pve/load-$(hostname); done'"));
-        List<String> loaded = lasting(two);
-        room.all().forEach(machine -> machine.output("systemctl stop load"));
-        assertThat(loaded).isSubsetOf("QR-DISK-003");
+        MachineRoom.inParallel(
+                room.all(),
+                machine -> machine.output(
+                        "systemd-run --unit load sh -c 'while :; do head -c 100000 /dev/zero >/etc/pve/load-$(hostname); done'"));
+        try {
+            assertThat(lasting(two)).isEmpty();
+        } finally {
+            MachineRoom.inParallel(room.all(), machine -> machine.output("systemctl stop load"));
+        }
 
         three.output("systemctl restart --no-block corosync");
         assertThat(lasting(one)).isEmpty();
@@ -43,18 +53,47 @@ class DrillsTest extends DoctorStory {
                 "setpriv --reuid nobody --regid nogroup --clear-groups quorate doctor --json | grep -F '\"unknown\":[]'");
     }
 
-    @Test
+    @TestFactory
     @Order(4)
-    void eachDrillIsNamedAndMended() throws IOException {
-        runDrills("check");
+    Stream<DynamicTest> eachDrillIsNamedAndMended() throws IOException {
+        List<Drill> drills = Drill.live(Drill.Ring.QUORATE);
+        return tests(Drill.Ring.QUORATE, drills, drill -> drill.equals(drills.getFirst()));
     }
 
-    @Test
+    @TestFactory
     @Order(5)
-    void andSoOnARingOfCorosync() throws IOException {
+    Stream<DynamicTest> andSoOnARingOfCorosync() throws IOException {
+        long changedMs = System.currentTimeMillis();
         changeToRealCorosync();
         awaitHealth(one);
-        runDrills("real");
-        one.await("quorate history --since 2m | grep 'The engine started on pvhp2'");
+        Deadline.seconds(90).await("corosync's start in the history", () -> hasStartedSince(changedMs));
+        return tests(Drill.Ring.COROSYNC, Drill.live(Drill.Ring.COROSYNC), _ -> false);
+    }
+
+    /** Only entries after the change count, because the journal also has the starts of Quorate. */
+    private boolean hasStartedSince(long sinceMs) {
+        try {
+            JsonNode history = new ObjectMapper()
+                    .readTree(one.run("quorate history --json").stdout());
+            return history.path("entries")
+                    .valueStream()
+                    .anyMatch(entry -> entry.path("time_ms").asLong() >= sinceMs
+                            && entry.path("text").asText().matches("The engine started on .*pvhp2.*"));
+        } catch (IOException e) {
+            throw new AssertionError("quorate history did not print valid JSON", e);
+        }
+    }
+
+    /**
+     * Returns what the doctor finds twice in a row. A probe that timed out does not count, because a busy host can really
+     * stall a process or a mount for that long, and the doctor is then right to report it.
+     */
+    private static List<String> lasting(BootedMachine machine) {
+        List<String> first = DoctorVisit.to(machine).codesUnlessStalled();
+        return first.isEmpty()
+                ? first
+                : DoctorVisit.to(machine).codesUnlessStalled().stream()
+                        .filter(first::contains)
+                        .toList();
     }
 }
