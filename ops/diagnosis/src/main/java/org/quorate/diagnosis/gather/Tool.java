@@ -16,7 +16,7 @@ import org.quorate.host.Subprocess;
 
 /** Runs a program of the machine for what it prints. What may hang in the kernel is left to one, for a thread of ours could not be ended. */
 final class Tool {
-    static final int MAX_OUTPUT_BYTES = 16 << 20;
+    static final int MAX_OUTPUT_BYTES = Subprocess.MAX_OUTPUT_BYTES;
 
     private static final List<String> DIRECTORIES = List.of("/usr/sbin", "/usr/bin", "/sbin", "/bin");
 
@@ -38,8 +38,17 @@ final class Tool {
 
     /** Whether one that was given up with this argument still waits in the kernel. Another would only wait beside it. */
     static boolean isStuckOn(String argument) {
-        GIVEN_UP.values().removeIf(processes -> processes.stream().noneMatch(Tool::waitsInKernel));
+        forgetExited();
+        return isRemembered(argument);
+    }
+
+    /** Returns whether a program that timed out with this last argument still occupies memory here. */
+    static boolean isRemembered(String argument) {
         return GIVEN_UP.containsKey(argument);
+    }
+
+    private static void forgetExited() {
+        GIVEN_UP.values().removeIf(processes -> processes.stream().noneMatch(Tool::waitsInKernel));
     }
 
     /** Not one that is dead, and has not been fetched by its parent. */
@@ -50,31 +59,22 @@ final class Tool {
 
     /** @throws IOException if it fails, with its last words; {@link Budget.Late} if it has to be ended */
     static String output(Budget budget, String name, String... arguments) throws IOException {
+        forgetExited();
         Path program = path(name).orElseThrow(() -> new IOException(name + " is not installed"));
         ProcessBuilder builder = Subprocess.builder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments))
                 .toList());
         builder.environment().put("LC_ALL", "C");
-        Process process = builder.redirectInput(new File("/dev/null")).start();
+        Subprocess.Ending ending;
         try {
-            Future<byte[]> errors =
-                    Budget.begin(name, () -> process.getErrorStream().readNBytes(MAX_OUTPUT_BYTES));
-            byte[] output = budget.await(
-                    Budget.begin(name, () -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES)));
-            if (budget.await(process.onExit()).exitValue() != 0) {
-                List<String> lines =
-                        new String(budget.await(errors), UTF_8).strip().lines().toList();
-                throw new IOException(
-                        lines.isEmpty() ? name + " has ended with " + process.exitValue() : lines.getLast());
-            }
-            return new String(output, UTF_8);
-        } finally {
-            if (process.isAlive()) {
-                // by their handles: closing the streams would wait for who reads them
-                List<ProcessHandle> children = process.descendants().toList();
-                process.toHandle().destroyForcibly();
-                children.forEach(ProcessHandle::destroyForcibly);
-                GIVEN_UP.put(builder.command().getLast(), children);
-            }
+            ending = Subprocess.run(builder, new byte[0], budget.left());
+        } catch (Subprocess.TimedOut late) {
+            GIVEN_UP.put(builder.command().getLast(), late.descendants());
+            throw new Budget.Late();
         }
+        if (ending.status() != 0) {
+            List<String> lines = ending.errors().lines().toList();
+            throw new IOException(lines.isEmpty() ? name + " has ended with " + ending.status() : lines.getLast());
+        }
+        return new String(ending.output(), UTF_8);
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.diagnosis.gather;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Map;
@@ -36,6 +37,14 @@ class SourcesTest {
                 .isInstanceOf(Budget.Late.class);
         assertThatThrownBy(() -> Tool.output(Budget.of(Duration.ofMinutes(1)), "sh", "-c", "echo why >&2; exit 3"))
                 .hasMessage("why");
+    }
+
+    @Test
+    void aProgramThatTimedOutIsForgottenWithoutAProbeOfADiskOrMount() throws IOException {
+        assertThatThrownBy(() -> Tool.output(Budget.of(Duration.ofMillis(50)), "sleep", "601"))
+                .isInstanceOf(Budget.Late.class);
+        assertThat(Tool.output(Budget.of(Duration.ofMinutes(1)), "echo", "next")).isEqualTo("next\n");
+        assertThat(Tool.isRemembered("601")).isFalse();
     }
 
     @Test
