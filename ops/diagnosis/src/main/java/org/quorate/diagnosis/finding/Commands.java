@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.finding;
 
+import java.util.stream.Stream;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -151,10 +153,28 @@ public final class Commands {
                 : forAll(edit + " -i.old " + Words.quoted(absolute(file(cluster.own())))) + " && corosync-cfgtool -R";
     }
 
-    private String forAll(String command) {
+    /** Returns a sentence for each node that must come back before the command of {@link #setTotem} can succeed. */
+    public List<String> obstaclesToSetTotem() {
+        if (cluster.practice() != null || cluster.own().facts().tree() != null) {
+            return List.of();
+        }
         return cluster.answers().stream()
-                .map(answer -> on(answer.id(), command))
-                .collect(Collectors.joining(" && "));
+                .filter(answer -> answer.facts() == null && !cluster.isIn(answer.id()))
+                .map(answer -> cluster.title(answer.id())
+                        + " is unreachable, and the command changes nothing until it reaches all nodes")
+                .toList();
+    }
+
+    /**
+     * Logs in to every other node before it changes any. Skipping a node that is off would be no better than failing half way: with an
+     * older config_version, that node could not rejoin.
+     */
+    private String forAll(String command) {
+        Stream<String> logins = cluster.answers().stream()
+                .filter(answer -> answer.id() != cluster.own().id())
+                .map(answer -> on(answer.id(), "true"));
+        Stream<String> changes = cluster.answers().stream().map(answer -> on(answer.id(), command));
+        return Stream.concat(logins, changes).collect(Collectors.joining(" && "));
     }
 
     /** A command of {@code quorate} that is about this cluster. */

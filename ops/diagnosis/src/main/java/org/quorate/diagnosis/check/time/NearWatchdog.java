@@ -38,6 +38,7 @@ public final class NearWatchdog extends Check {
                     .because("token is " + timeouts.tokenMs() + " ms with " + timeouts.nodes() + " nodes, consensus "
                             + timeouts.consensusMs() + " ms")
                     .because(isArmed ? "watchdog-mux runs" : "no watchdog-mux runs now")
+                    .because(exam.commands().obstaclesToSetTotem())
                     .remedy(
                             "Go back to the default, with 125 ms for each node.",
                             exam.commands().setTotem(Map.of("token", 3000L, "token_coefficient", 125L)));

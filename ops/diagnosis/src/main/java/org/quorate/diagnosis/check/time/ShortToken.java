@@ -40,6 +40,7 @@ public final class ShortToken extends Check {
                             "the token timeout of " + timeouts.tokenMs() + " ms is too short for this cluster")
                     .because(timeouts.nodes() + " nodes with round trips of " + Words.micros(slowestUs) + " need "
                             + neededMs + " ms")
+                    .because(exam.commands().obstaclesToSetTotem())
                     .remedy(
                             "Raise it to that or to the default, whichever is more.",
                             exam.commands().setTotem(Map.of("token", Math.max(3000, neededMs))));
