@@ -3,6 +3,7 @@ package org.quorate.diagnosis.gather;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,30 +27,46 @@ import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.diagnosis.fact.Conf;
 import org.quorate.diagnosis.fact.Settings;
 
-/** corosync.conf, and what the engine would make of it on this machine. */
+/** corosync.conf, and what the engine would make of it on this machine. An instance serves one survey, and parses the file once. */
 final class ConfSource {
     private static final int FINGERPRINT_BYTES = 6;
 
     /** @param localId 0 if no engine would start */
     record Reading(Conf conf, long localId) {}
 
-    private ConfSource() {}
+    /** @param map {@code null} if the file cannot be parsed, for which {@code error} has the reason */
+    private record Parsed(@Nullable Cmap map, Settings settings, String error) {}
 
-    /** Without asking for names, so it does not hang. */
-    static Settings settings(Path file) {
-        return parse(file.toString(), new ReadOnlyMachine(null, null));
+    private final Site site;
+    private @Nullable Parsed parsed;
+
+    ConfSource(Site site) {
+        this.site = site;
+    }
+
+    /** Returns what the file says, without resolving a host name, so that it does not hang. */
+    Settings settings() {
+        return parsed().settings();
     }
 
     static Settings settings(String text) {
         String nowhere = "/dev/null/corosync.conf";
-        return parse(nowhere, ReadOnlyMachine.with(nowhere, text.getBytes(UTF_8)));
+        return parse(nowhere, ReadOnlyMachine.with(nowhere, text.getBytes(UTF_8))).settings();
     }
 
-    private static Settings parse(String file, HostEnvironment host) {
+    private synchronized Parsed parsed() {
+        if (parsed == null) {
+            parsed = parse(site.conf().toString(), new ReadOnlyMachine(null, null));
+        }
+        return parsed;
+    }
+
+    private static Parsed parse(String file, HostEnvironment host) {
         try {
-            return settings(ConfigurationFiles.load(file, host));
-        } catch (ConfSyntaxException toldByRead) {
-            return Settings.NONE;
+            Cmap map = ConfigurationFiles.load(file, host);
+            return new Parsed(map, settings(map), "");
+        } catch (ConfSyntaxException e) {
+            return new Parsed(null, Settings.NONE, e.text());
         }
     }
 
@@ -65,26 +82,27 @@ final class ConfSource {
         return new Settings(values);
     }
 
-    static Optional<Reading> read(Site site) throws IOException {
+    /** Validates the file as a start of corosync would. Call it only once, because validation adds derived keys to the parsed map. */
+    Optional<Reading> read() throws IOException {
         if (Files.notExists(site.conf())) {
             return Optional.empty();
         }
         // what this user may not read is unknown, not wrong
         Files.newInputStream(site.conf()).close();
-        Settings settings = settings(site.conf());
+        Parsed file = parsed();
+        Settings settings = file.settings();
         String fingerprint = settings.isEncrypted() ? fingerprint(site, settings) : "";
         Site.Practice practice = site.practice();
         ReadOnlyMachine machine = practice == null
                 ? new ReadOnlyMachine(null, null)
                 : new ReadOnlyMachine(practice.state().toString(), practice.name());
-        ConfigurationResult result = ConfigurationReader.read(site.conf().toString(), machine);
+        ConfigurationResult result = file.map() == null ? null : ConfigurationReader.read(file.map(), machine);
+        String refusal = result instanceof ConfigurationResult.Refused refused ? refused.text() : file.error();
         Conf conf = new Conf(
                 site.conf().toString(),
                 Files.getLastModifiedTime(site.conf()).toMillis(),
                 settings,
-                result instanceof ConfigurationResult.Refused refused
-                        ? refused.text().strip()
-                        : "",
+                refusal.strip(),
                 resolved(settings, machine),
                 fingerprint);
         return Optional.of(new Reading(

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.gather;
 
+import org.quorate.host.HostName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -32,16 +33,17 @@ public final class MachineSurvey implements Survey {
     public ClusterFacts take(Duration length) {
         Budget budget = Budget.of(length);
         Map<Long, Future<Answer>> asked = new HashMap<>();
-        Future<NodeFacts> gathering = Budget.begin("gathering", () -> ownFacts(budget.less(100)));
+        ConfSource conf = new ConfSource(gatherer.site());
+        Future<NodeFacts> gathering = Budget.begin("gathering", () -> ownFacts(conf, budget.less(100)));
         // while this node looks at itself; those that only its engine or its tree knows are asked afterwards
-        Settings written = ConfSource.settings(gatherer.site().conf());
+        Settings written = conf.settings();
         ask(written.nodes(), asked, budget);
         NodeFacts facts;
         try {
             facts = budget.less(-500).await(gathering);
         } catch (IOException e) {
             facts = NodeFacts.unknown(
-                    new ReadOnlyMachine(null, null).hostName(),
+                    gatherer.site().nodeName(),
                     System.currentTimeMillis(),
                     String.valueOf(e.getMessage()));
         }
@@ -73,9 +75,9 @@ public final class MachineSurvey implements Survey {
         }
     }
 
-    private NodeFacts ownFacts(Budget budget) {
+    private NodeFacts ownFacts(ConfSource conf, Budget budget) {
         // a process that has just started is slower than a service
-        return gatherer.gather(Collections.min(List.of(budget.left(), Gatherer.USUAL_BUDGET.plusSeconds(1))));
+        return gatherer.gather(Collections.min(List.of(budget.left(), Gatherer.USUAL_BUDGET.plusSeconds(1))), conf);
     }
 
     private void ask(List<Settings.Listed> nodes, Map<Long, Future<Answer>> asked, Budget budget) {
@@ -97,10 +99,8 @@ public final class MachineSurvey implements Survey {
         }
     }
 
-    private static boolean isThisMachine(Settings.Listed node) {
-        return node.name()
-                .split("\\.")[0]
-                .equals(new ReadOnlyMachine(null, null).hostName().split("\\.")[0]);
+    private boolean isThisMachine(Settings.Listed node) {
+        return HostName.withoutDomain(node.name()).equals(gatherer.site().nodeName());
     }
 
     /** Each id once: all that the engine, the file or the tree has. */
@@ -118,7 +118,7 @@ public final class MachineSurvey implements Survey {
         return List.copyOf(nodes.values());
     }
 
-    private static Node own(NodeFacts facts, List<Settings.Listed> listed) {
+    private Node own(NodeFacts facts, List<Settings.Listed> listed) {
         return listed.stream()
                 .filter(node -> facts.nodeId() == 0 ? isThisMachine(node) : node.id() == facts.nodeId())
                 .findFirst()

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.gather;
 
+import org.quorate.host.LocalMachine;
+import org.quorate.host.HostName;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +35,11 @@ public record Site(
     /** The same, if its engine is started with another file. */
     public static Site machine(Path conf) {
         return new Site(conf, StandardPaths.ETC_PVE, StandardPaths.PMXCFS_STATE.resolve("config.db"), null);
+    }
+
+    /** Returns the name by which the node list knows this node: for the machine's own node, the host name without its domain. */
+    String nodeName() {
+        return practice != null ? practice.name() : HostName.withoutDomain(new LocalMachine(null, null).hostName());
     }
 
     Path filesDirectory() {

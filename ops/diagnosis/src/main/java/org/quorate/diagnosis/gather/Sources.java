@@ -51,6 +51,11 @@ final class Sources {
         return new Asked<>(what, answer);
     }
 
+    /** Asks only if there can be an answer, and otherwise answers with {@code nothing}, without starting a thread. */
+    <T> Asked<T> askIf(boolean applies, String what, Callable<T> question, T nothing) {
+        return applies ? ask(what, question) : new Asked<>(what, CompletableFuture.completedFuture(nothing));
+    }
+
     /** Unless there is a reason already. */
     void note(String what, String reason) {
         unknown.putIfAbsent(what, reason);

@@ -32,6 +32,14 @@ class SourcesTest {
     }
 
     @Test
+    void aSourceThatDoesNotApplyIsNeitherAskedNorUnknown() {
+        Sources sources = new Sources();
+        assertThat(sources.askIf(false, "the firewall", () -> 7, 0).orNull(Budget.of(Duration.ZERO)))
+                .isZero();
+        assertThat(sources.takeUnknown()).isEmpty();
+    }
+
+    @Test
     void aProgramThatHangsIsGivenUp() {
         assertThatThrownBy(() -> Tool.output(Budget.of(Duration.ofMillis(100)), "sleep", "600"))
                 .isInstanceOf(Budget.Late.class);

@@ -1,0 +1,71 @@
+package org.quorate.diagnosis.gather;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.config.reading.ConfigurationReader;
+import org.quorate.config.reading.ConfigurationResult;
+import org.quorate.diagnosis.fact.Settings;
+
+class ConfSourceTest {
+    private static final String CONF = """
+            totem {
+              version: 2
+              cluster_name: first
+            }
+            nodelist {
+              node {
+                name: node7
+                nodeid: 7
+                ring0_addr: 127.0.0.1
+              }
+            }
+            """;
+
+    @Test
+    void oneSurveySeesOneVersionOfTheFile(@TempDir Path directory) throws IOException {
+        Site site = site(directory, CONF);
+        ConfSource source = new ConfSource(site);
+        Settings first = source.settings();
+        Files.writeString(site.conf(), CONF.replace("first", "second"));
+
+        ConfSource.Reading reading = source.read().orElseThrow();
+
+        assertThat(reading.conf().refusal()).isEmpty();
+        assertThat(reading.localId()).isEqualTo(7);
+        assertThat(reading.conf().settings()).isEqualTo(first);
+        assertThat(first.text("totem.cluster_name")).isEqualTo("first");
+        assertThat(new ConfSource(site).settings().text("totem.cluster_name")).isEqualTo("second");
+    }
+
+    @Test
+    void aFileIsRefusedInTheWordsOfAStart(@TempDir Path directory) throws IOException {
+        for (String text : new String[] {CONF + "quorum {\n", CONF.replace("version: 2", "version: 3")}) {
+            Site site = site(directory, text);
+            ConfigurationResult start = ConfigurationReader.read(
+                    site.conf().toString(), new ReadOnlyMachine(directory.toString(), "node7"));
+
+            ConfSource.Reading reading = new ConfSource(site).read().orElseThrow();
+
+            assertThat(start)
+                    .isInstanceOfSatisfying(
+                            ConfigurationResult.Refused.class,
+                            refused -> assertThat(reading.conf().refusal())
+                                    .isEqualTo(refused.text().strip()));
+            assertThat(reading.localId()).isZero();
+        }
+    }
+
+    private static Site site(Path directory, String text) throws IOException {
+        return new Site(
+                Files.writeString(directory.resolve("corosync.conf"), text),
+                directory,
+                directory.resolve("config.db"),
+                new Site.Practice("node7", directory, directory, Map::of));
+    }
+}
