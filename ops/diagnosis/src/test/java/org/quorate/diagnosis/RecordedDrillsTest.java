@@ -2,7 +2,6 @@ package org.quorate.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.quorate.diagnosis.finding.Stage;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.gather.FactsJson;
 
 /**

@@ -50,6 +50,7 @@ class DoctorManualTest {
 
     /** Masks what depends on the time zone of the test. */
     private static String withoutTimeOfDay(String text) {
-        return text.replaceAll("(?m)^\\w+day, \\d{4}-\\d\\d-\\d\\d$", "DATE").replaceAll("\\d\\d:\\d\\d:\\d\\d", "TIME");
+        return text.replaceAll("(?m)^\\w+day, \\d{4}-\\d\\d-\\d\\d$", "DATE")
+                .replaceAll("\\d\\d:\\d\\d:\\d\\d", "TIME");
     }
 }

@@ -3,7 +3,6 @@ package org.quorate.diagnosis.gather;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.file.ConfSyntaxException;
@@ -51,7 +51,8 @@ final class ConfSource {
 
     static Settings settings(String text) {
         String nowhere = "/dev/null/corosync.conf";
-        return parse(nowhere, ReadOnlyMachine.with(nowhere, text.getBytes(UTF_8))).settings();
+        return parse(nowhere, ReadOnlyMachine.with(nowhere, text.getBytes(UTF_8)))
+                .settings();
     }
 
     private synchronized Parsed parsed() {

@@ -1,23 +1,9 @@
 package org.quorate.diagnosis.gather;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.quorate.diagnosis.fact.Adapter;
-import org.quorate.diagnosis.fact.Conf;
-import org.quorate.diagnosis.fact.Echo;
-import org.quorate.diagnosis.fact.FilterRule;
-import org.quorate.diagnosis.fact.Link;
-import org.quorate.diagnosis.fact.LogLine;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Program;
-import org.quorate.diagnosis.fact.QuorumDevice;
-import org.quorate.diagnosis.fact.Ring;
-import org.quorate.diagnosis.fact.Settings;
-import org.quorate.diagnosis.fact.Unit;
-import org.quorate.diagnosis.history.LogReading;
 
 /** Finds out the facts of one node. Any thread may ask; those that ask together share the work. */
 public final class Gatherer {

@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.gather;
 
-import org.quorate.host.HostName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Settings;
+import org.quorate.host.HostName;
 
 /** The cluster that this machine belongs to. Any number of threads may use it. */
 public final class MachineSurvey implements Survey {
@@ -43,9 +43,7 @@ public final class MachineSurvey implements Survey {
             facts = budget.less(-500).await(gathering);
         } catch (IOException e) {
             facts = NodeFacts.unknown(
-                    gatherer.site().nodeName(),
-                    System.currentTimeMillis(),
-                    String.valueOf(e.getMessage()));
+                    gatherer.site().nodeName(), System.currentTimeMillis(), String.valueOf(e.getMessage()));
         }
         List<Settings.Listed> listed = listed(facts, written);
         ask(listed, asked, budget);

@@ -121,7 +121,8 @@ final class NodeProbe {
                         "loss, latency and MTU",
                         () -> EchoSource.read(setup.ways(), early),
                         List.of()),
-                // The systemd journal is slow, so it is read early. Quorate's own history is read last, so that it has what led to the ring.
+                // The systemd journal is slow, so it is read early. Quorate's own history is read last, so that it has
+                // what led to the ring.
                 sources.askIf(setup.runsCorosync(), NodeFacts.HISTORY, () -> readLog(setup), List.of()),
                 sources.ask(
                         "the disks",

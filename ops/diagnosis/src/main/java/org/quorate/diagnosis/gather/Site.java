@@ -1,7 +1,5 @@
 package org.quorate.diagnosis.gather;
 
-import org.quorate.host.LocalMachine;
-import org.quorate.host.HostName;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -9,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.Program;
 import org.quorate.diagnosis.fact.Settings;
+import org.quorate.host.LocalMachine;
 import org.quorate.host.StandardPaths;
 
 /**
@@ -39,7 +38,7 @@ public record Site(
 
     /** Returns the name by which the node list knows this node: for the machine's own node, the host name without its domain. */
     String nodeName() {
-        return practice != null ? practice.name() : HostName.withoutDomain(new LocalMachine(null, null).hostName());
+        return practice != null ? practice.name() : new LocalMachine(null, null).shortHostName();
     }
 
     Path filesDirectory() {

@@ -3,8 +3,8 @@ package org.quorate.diagnosis.gather;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,7 +51,8 @@ class SourcesTest {
     void aProgramThatTimedOutIsForgottenWithoutAProbeOfADiskOrMount() throws IOException {
         assertThatThrownBy(() -> Tool.output(Budget.of(Duration.ofMillis(50)), "sleep", "601"))
                 .isInstanceOf(Budget.Late.class);
-        assertThat(Tool.output(Budget.of(Duration.ofMinutes(1)), "echo", "next")).isEqualTo("next\n");
+        assertThat(Tool.output(Budget.of(Duration.ofMinutes(1)), "echo", "next"))
+                .isEqualTo("next\n");
         assertThat(Tool.isRemembered("601")).isFalse();
     }
 
