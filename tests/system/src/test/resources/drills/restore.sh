@@ -8,6 +8,8 @@ save() {
     cp -a /etc/corosync/corosync.conf /etc/corosync/authkey /etc/hosts $saved
 }
 
+# $1 is a config_version above all that the cluster has had. Without it, each pmxcfs would install the corosync.conf of its own database
+# at its start, and the corosync of a node that has missed a change would exit.
 reset_machine() {
     for pid in $(pidof corosync pmxcfs); do kill -CONT "$pid"; done
     nft flush ruleset
@@ -29,6 +31,7 @@ reset_machine() {
     done
     if mountpoint -q /var/lib/corosync; then umount /var/lib/corosync; fi
     cp -a $saved/corosync.conf $saved/authkey /etc/corosync
+    sed -i "s/config_version: .*/config_version: $1/" /etc/corosync/corosync.conf
     cp $saved/hosts /etc/hosts
     systemctl reset-failed
 }
@@ -39,5 +42,6 @@ start_services() {
 
 reset_cluster() {
     rm -rf /etc/pve/nodes/old
-    publish '/token/d'
+    cp /etc/corosync/corosync.conf /etc/pve/corosync.conf.new
+    mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf
 }

@@ -21,6 +21,8 @@ abstract class DoctorStory extends MachineStory {
     private static final String REAL = "/opt/real/usr/sbin/";
     private static final int PATIENCE_SECONDS = 180;
 
+    private int restores;
+
     void formCluster(Runnable duringTheLastJoin) throws IOException {
         MachineRoom.inParallel(room.all(), machine -> {
             MachineRoom.install(machine);
@@ -131,9 +133,10 @@ abstract class DoctorStory extends MachineStory {
     /** Undoes whatever any drill can have done. If that fails too, the drill's own failure stays the one that is reported. */
     private void restoreAfter(Throwable failure) {
         try {
-            onAllMachines("reset_machine");
+            restores++;
+            onAllMachines("reset_machine " + 1000 * restores);
             onAllMachines("start_services");
-            one.await("test -w /etc/pve/corosync.conf && date >/etc/pve/word");
+            one.await("corosync-quorumtool -s | grep -E '^Nodes: +3$' && date >/etc/pve/word");
             one.output(Drill.restoreCall("reset_cluster"));
             assertOneCluster(one, two, three);
             awaitHealth(one);
