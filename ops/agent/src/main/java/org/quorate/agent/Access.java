@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.host.ApiClient;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.Tickets;
-import org.quorate.management.linux.HttpsPeer;
 import org.quorate.management.linux.LinuxNetwork;
 
 /** Who makes a request, and whether he may look at the cluster. */
 final class Access {
-    private static final Pattern COOKIE = Pattern.compile("(?:^|;)\\s?" + HttpsPeer.COOKIE + "=\"?([^;\"]*)");
+    private static final Pattern COOKIE = Pattern.compile("(?:^|;)\\s?" + ApiClient.COOKIE + "=\"?([^;\"]*)");
 
     private final TicketKey key;
     private final NodeAddresses nodes;
@@ -41,7 +41,7 @@ final class Access {
         String user = tickets.user(ticket)
                 .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_LOGGED_IN, "permission denied - invalid PVE ticket"));
         if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())
-                && !Secrets.areEqual(Parameters.header(exchange, HttpsPeer.CSRF_HEADER), tickets.csrfToken(ticket))) {
+                && !Secrets.areEqual(Parameters.header(exchange, ApiClient.CSRF_HEADER), tickets.csrfToken(ticket))) {
             throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "Permission denied - invalid csrf token");
         }
         return user;

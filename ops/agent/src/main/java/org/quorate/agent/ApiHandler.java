@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.quorate.agent.acts.Acts;
 import org.quorate.diagnosis.gather.FactsAnswer;
+import org.quorate.host.ApiClient;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.keys.Tickets;
-import org.quorate.management.linux.HttpsPeer;
 import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
 
@@ -66,7 +66,7 @@ final class ApiHandler implements HttpHandler {
 
     private JsonNode data(HttpExchange exchange) throws IOException {
         String method = exchange.getRequestMethod();
-        String path = exchange.getRequestURI().getPath().substring(HttpsPeer.PREFIX.length());
+        String path = exchange.getRequestURI().getPath().substring(ApiClient.PREFIX.length());
         String from = exchange.getRemoteAddress().getAddress().getHostAddress();
         Map<String, String> parameters = Parameters.of(exchange);
         if (method.equals("GET") && path.equals(FactsAnswer.PATH)) {

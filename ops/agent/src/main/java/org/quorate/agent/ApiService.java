@@ -15,11 +15,11 @@ import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.Gatherer;
 import org.quorate.diagnosis.gather.MachineSurvey;
 import org.quorate.diagnosis.gather.Site;
+import org.quorate.host.ApiClient;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.Operator;
 import org.quorate.management.api.Upkeep;
 import org.quorate.management.keys.Certificates;
-import org.quorate.management.linux.HttpsPeer;
 import org.quorate.management.linux.LinuxMachine;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.Accounts;
@@ -36,7 +36,7 @@ public final class ApiService {
         if (arguments.length > 0) {
             System.out.println(
                     "Usage: quorate api\nThe process of quorate-api.service: answers joins, and serves the dashboard and metrics, on port "
-                            + HttpsPeer.PORT + ". It has no options.");
+                            + ApiClient.PORT + ". It has no options.");
             System.exit(List.of("-h", "--help").contains(arguments[0]) ? 0 : 64);
         }
         if (Accounts.effectiveUser() != 0) {
@@ -55,7 +55,7 @@ public final class ApiService {
             }
         };
         if (LinuxMachine.INSTANCE.hasPveproxy()) {
-            log.tell("port " + HttpsPeer.PORT + " is left to pveproxy");
+            log.tell("port " + ApiClient.PORT + " is left to pveproxy");
         }
         Listeners listeners = listeners(log);
         Upkeep upkeep = new Upkeep(LinuxMachine.INSTANCE, log);

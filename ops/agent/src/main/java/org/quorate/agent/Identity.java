@@ -3,11 +3,11 @@ package org.quorate.agent;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import org.quorate.management.keys.Certificates;
+import org.quorate.host.ApiClient;
 
 /** A certificate with its key. */
 record Identity(List<X509Certificate> chain, PrivateKey key) {
     String fingerprint() {
-        return Certificates.fingerprint(chain.getFirst());
+        return ApiClient.fingerprint(chain.getFirst());
     }
 }

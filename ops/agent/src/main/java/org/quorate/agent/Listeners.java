@@ -19,10 +19,10 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.quorate.base.IpAddress;
+import org.quorate.host.ApiClient;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.keys.Certificates;
-import org.quorate.management.linux.HttpsPeer;
 import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.linux.LinuxNetwork;
 
@@ -105,22 +105,22 @@ final class Listeners {
     private void listen(IpAddress address) throws IOException {
         HttpsServer server = HttpsServer.create();
         try {
-            server.bind(new InetSocketAddress(LinuxNetwork.inet(address), HttpsPeer.PORT), 0);
+            server.bind(new InetSocketAddress(LinuxNetwork.inet(address), ApiClient.PORT), 0);
         } catch (IOException e) {
             server.stop(0);
             if (refused.add(address)) {
-                log.warn("not listening on " + address + " port " + HttpsPeer.PORT + " until that is possible: "
+                log.warn("not listening on " + address + " port " + ApiClient.PORT + " until that is possible: "
                         + e.getMessage());
             }
             return;
         }
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(threads);
-        server.createContext(HttpsPeer.PREFIX + '/', api);
+        server.createContext(ApiClient.PREFIX + '/', api);
         server.createContext("/", pages);
         server.start();
         servers.put(address, server);
         refused.remove(address);
-        log.tell("listening on " + address + " port " + HttpsPeer.PORT);
+        log.tell("listening on " + address + " port " + ApiClient.PORT);
     }
 }

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.ApiClient;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.Tickets;
-import org.quorate.management.linux.HttpsPeer;
 import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.posix.process.Pam;
@@ -57,7 +57,7 @@ final class Logins {
         return ApiJson.object()
                 .put("username", user)
                 .put("ticket", ticket)
-                .put(HttpsPeer.CSRF_HEADER, tickets.csrfToken(ticket));
+                .put(ApiClient.CSRF_HEADER, tickets.csrfToken(ticket));
     }
 
     private @Nullable String objection(String user, String password, String from, Tickets tickets) throws IOException {

@@ -25,9 +25,9 @@ import org.quorate.agent.acts.Acts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.host.ApiClient;
 import org.quorate.management.Signature;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.linux.HttpsPeer;
 import org.quorate.management.linux.LinuxMachine;
 
 class OpenApiHandlerTest {
@@ -69,9 +69,9 @@ class OpenApiHandlerTest {
         description
                 .path("paths")
                 .forEachEntry((path, methods) -> methods.forEachEntry((method, operation) -> {
-                    if (path.startsWith(HttpsPeer.PREFIX)) {
+                    if (path.startsWith(ApiClient.PREFIX)) {
                         operations.put(
-                                method.toUpperCase(Locale.ROOT) + ' ' + path.substring(HttpsPeer.PREFIX.length()),
+                                method.toUpperCase(Locale.ROOT) + ' ' + path.substring(ApiClient.PREFIX.length()),
                                 operation);
                     }
                 }));

@@ -6,24 +6,13 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 import org.quorate.diagnosis.fact.Answer;
+import org.quorate.host.ApiClient;
 import org.quorate.posix.net.NameResolver;
 import org.quorate.posix.process.Accounts;
 
@@ -32,7 +21,6 @@ import org.quorate.posix.process.Accounts;
  * in the file system that may be the trouble; nothing is sent but the question, and the answer is trusted with nothing.
  */
 final class Asking {
-    private static final int PORT = 8006;
     /** The first link's lead. */
     private static final int STAGGER_MS = 100;
 
@@ -41,7 +29,7 @@ final class Asking {
     private static final int LEAST_FOR_SSH_MS = 1500;
 
     private static final class Tls {
-        static final SSLSocketFactory SOCKETS = context().getSocketFactory();
+        static final ApiClient CLIENT = ApiClient.unverified();
     }
 
     private Asking() {}
@@ -52,10 +40,10 @@ final class Asking {
         long sentMs = System.currentTimeMillis();
         String failure;
         try {
-            address = firstOpen(addresses, PORT, budget);
+            address = firstOpen(addresses, ApiClient.PORT, budget);
             return answer(id, name, address, byHttps(address, budget), sentMs);
         } catch (IOException e) {
-            failure = "port " + PORT + ": " + e.getMessage();
+            failure = "port " + ApiClient.PORT + ": " + e.getMessage();
         }
         try {
             if (Accounts.effectiveUser() == 0 && Tool.exists("ssh") && budget.leftMs() > LEAST_FOR_SSH_MS) {
@@ -94,37 +82,17 @@ final class Asking {
     }
 
     private static JsonNode byHttps(String address, Budget budget) throws IOException {
-        HttpsURLConnection connection;
-        try {
-            connection = (HttpsURLConnection) new URI(
-                            "https",
-                            null,
-                            NameResolver.numeric(address),
-                            PORT,
-                            "/api2/json" + FactsAnswer.PATH,
-                            null,
-                            null)
-                    .toURL()
-                    .openConnection(Proxy.NO_PROXY);
-        } catch (URISyntaxException e) {
-            throw new IOException("'" + address + "' is no address", e);
+        ApiClient.Response response = Tls.CLIENT.send(
+                address,
+                "GET",
+                FactsAnswer.PATH,
+                Map.of(),
+                Map.of(),
+                new ApiClient.Limits(budget.left(), budget.left(), Tool.MAX_OUTPUT_BYTES));
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException("answered " + response.status() + ", so it is not Quorate's, or an older one");
         }
-        connection.setSSLSocketFactory(Tls.SOCKETS);
-        connection.setHostnameVerifier((_, _) -> true);
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(budget.leftMs());
-        connection.setReadTimeout(budget.leftMs());
-        try {
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException(
-                        "answered " + connection.getResponseCode() + ", so it is not Quorate's, or an older one");
-            }
-            return FactsJson.MAPPER
-                    .readTree(connection.getInputStream().readNBytes(Tool.MAX_OUTPUT_BYTES))
-                    .path("data");
-        } finally {
-            connection.disconnect();
-        }
+        return FactsJson.MAPPER.readTree(response.body()).path("data");
     }
 
     private static JsonNode bySsh(String address, Budget budget) throws IOException {
@@ -146,41 +114,11 @@ final class Asking {
 
     /** Begins what takes a new process half a second. */
     static void prepare() {
-        Future<SSLSocketFactory> _ = Budget.begin("tls", () -> Tls.SOCKETS);
+        Future<ApiClient> _ = Budget.begin("tls", () -> Tls.CLIENT);
     }
 
     /** Makes the first message of a handshake. */
     static void rehearse() throws IOException {
-        SSLEngine engine = context().createSSLEngine();
-        engine.setUseClientMode(true);
-        engine.wrap(
-                ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
-    }
-
-    private static SSLContext context() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], new TrustManager[] {new Anybody()}, null);
-            return context;
-        } catch (GeneralSecurityException everyJavaHasIt) {
-            throw new IllegalStateException(everyJavaHasIt);
-        }
-    }
-
-    private static final class Anybody implements X509TrustManager {
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {
-            // see the class
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("this end is the client");
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
+        ApiClient.unverified().warmUp();
     }
 }

@@ -5,16 +5,15 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.ApiClient;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.EtcPve;
@@ -68,18 +67,7 @@ public final class Certificates {
         if (chain.isEmpty()) {
             throw new Refusal(served(node) + " is missing or damaged; run 'pvecm updatecerts' on " + node);
         }
-        return fingerprint(chain.getFirst());
-    }
-
-    /** SHA-256, as {@code 0B:30:…}. */
-    public static String fingerprint(X509Certificate certificate) {
-        try {
-            return HexFormat.ofDelimiter(":")
-                    .withUpperCase()
-                    .formatHex(HexFormat.of().parseHex(Secrets.sha256(certificate.getEncoded())));
-        } catch (CertificateEncodingException itWasReadFromItsEncoding) {
-            throw new IllegalStateException(itWasReadFromItsEncoding);
-        }
+        return ApiClient.fingerprint(chain.getFirst());
     }
 
     /**
