@@ -2,6 +2,7 @@ package org.quorate.base;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * bytes and scope.
  */
 public final class IpAddress implements Comparable<IpAddress> {
+    /** A hexadecimal, octal or decimal number as C writes it, short enough for a long. */
+    private static final Pattern LIBC_NUMBER = Pattern.compile("0[xX]0*[0-9a-fA-F]{1,8}|0+[0-7]{0,11}|[1-9][0-9]{0,9}");
+
     private final byte[] bytes;
     private final int scopeId;
     private final String text;
@@ -38,10 +42,44 @@ public final class IpAddress implements Comparable<IpAddress> {
         return new IpAddress(bytes.clone(), scopeId);
     }
 
-    /** Parses dotted IPv4 or RFC 4291 IPv6 text (without scope); {@code null} if it is neither. Never resolves names. */
+    /**
+     * Parses IPv4 or IPv6 text without a scope as inet_pton(3) does. An IPv4 address is four decimal numbers without leading zeros, because
+     * programs disagree on whether those are octal. Returns {@code null} for any other text, and never resolves names.
+     */
     public static @Nullable IpAddress parse(String text) {
         byte[] bytes = text.indexOf(':') >= 0 ? parseV6(text) : parseV4(text);
         return bytes == null ? null : new IpAddress(bytes, 0);
+    }
+
+    /**
+     * Parses a numeric address without a scope as getaddrinfo(3) does, and therefore corosync. Beyond {@link #parse}, an IPv4 address may have
+     * octal ({@code 010}) and hexadecimal ({@code 0x10}) numbers, and fewer than four, of which the last fills the remaining bytes. Returns
+     * {@code null} for any other text, and never resolves names.
+     */
+    public static @Nullable IpAddress parseLikeLibc(String text) {
+        if (text.indexOf(':') >= 0) {
+            return parse(text);
+        }
+        String[] parts = text.split("\\.", -1);
+        if (parts.length > 4) {
+            return null;
+        }
+        long address = 0;
+        for (int i = 0; i < parts.length; i++) {
+            int bits = i < parts.length - 1 ? 8 : 32 - 8 * i;
+            long number = LIBC_NUMBER.matcher(parts[i]).matches() ? Long.decode(parts[i]) : -1;
+            if (number < 0 || number >= 1L << bits) {
+                return null;
+            }
+            address = address << bits | number;
+        }
+        return new IpAddress(
+                new byte[] {(byte) (address >> 24), (byte) (address >> 16), (byte) (address >> 8), (byte) address}, 0);
+    }
+
+    /** Whether the text has only digits and dots but is no address for {@link #parseLikeLibc}, such as {@code 08.0.0.1}. */
+    public static boolean isMalformedNumber(String text) {
+        return text.matches("[0-9.]+") && parseLikeLibc(text) == null;
     }
 
     /** As {@link #parse}, for text known to be an address. */
@@ -110,7 +148,7 @@ public final class IpAddress implements Comparable<IpAddress> {
                 }
                 bytes[part++] = (byte) value;
                 value = -1;
-            } else if (c >= '0' && c <= '9') {
+            } else if (c >= '0' && c <= '9' && value != 0) {
                 value = Math.max(value, 0) * 10 + (c - '0');
                 if (value > 255) {
                     return null;
@@ -130,7 +168,7 @@ public final class IpAddress implements Comparable<IpAddress> {
         }
         byte[] head = parseGroups(text.substring(0, gap));
         byte[] tail = parseGroups(text.substring(gap + 2));
-        if (head == null || tail == null || head.length + tail.length > 14) {
+        if (head == null || tail == null || text.lastIndexOf('.', gap) >= 0 || head.length + tail.length > 14) {
             return null;
         }
         byte[] bytes = new byte[16];

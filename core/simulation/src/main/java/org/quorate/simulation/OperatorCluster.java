@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
@@ -105,7 +106,13 @@ public final class OperatorCluster {
                 continue;
             }
             IpAddress numeric = IpAddress.parse(text);
-            addresses.add(numeric != null ? numeric : names.computeIfAbsent(text, key -> madeUp(names.size())));
+            if (numeric != null) {
+                addresses.add(numeric);
+            } else if (!IpAddress.isMalformedNumber(text)) {
+                // The simulated name service also answers for the octal, hexadecimal and short forms that libc reads.
+                addresses.add(names.computeIfAbsent(
+                        text, key -> Objects.requireNonNullElse(IpAddress.parseLikeLibc(key), madeUp(names.size()))));
+            }
         }
         return addresses;
     }

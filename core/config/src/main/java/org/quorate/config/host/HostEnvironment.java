@@ -37,7 +37,7 @@ public interface HostEnvironment {
     /** Addresses of all local interfaces, in the order of getifaddrs(3). */
     List<IpAddress> interfaceAddresses();
 
-    /** Addresses of a name in the order of getaddrinfo(3), both families; empty if it does not resolve. Not asked for numbers. */
+    /** Addresses of a name in the order of getaddrinfo(3), both families; empty if it does not resolve. Not asked for IPv6 addresses without a scope, or for valid IPv4 addresses of four octal or decimal numbers. */
     List<IpAddress> resolve(String name);
 
     /** Name of an address by getnameinfo(3): without a name service entry its number. */

@@ -21,7 +21,9 @@ final class Resolution {
 
     /** All addresses of a name or number. */
     static List<IpAddress> all(HostEnvironment host, String text) {
-        IpAddress number = IpAddress.parse(text);
+        // Short and hexadecimal forms are left to the host, because recordings contain its answers to them and replay
+        // them in order.
+        IpAddress number = text.matches("[0-9]+(\\.[0-9]+){3}") ? IpAddress.parseLikeLibc(text) : IpAddress.parse(text);
         return number == null ? host.resolve(text) : List.of(number);
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.host.Account;
@@ -128,35 +129,7 @@ public final class RecordedHost implements HostEnvironment {
     @Override
     public List<IpAddress> resolve(String name) {
         List<IpAddress> known = addresses.get(name.toLowerCase(Locale.ROOT));
-        return known == null ? shortNumber(name) : known;
-    }
-
-    /** The short forms of an IPv4 address that a resolver takes: {@code 1}, {@code 0x10}, {@code 010}, {@code 1.5}, {@code 10.1.5}. */
-    private static List<IpAddress> shortNumber(String text) {
-        String[] parts = text.split("\\.", -1);
-        if (parts.length > 4) {
-            return List.of();
-        }
-        long number = 0;
-        for (int i = 0; i < parts.length; i++) {
-            int bits = i + 1 < parts.length ? 8 : 8 * (5 - parts.length);
-            long part = part(parts[i]);
-            if (part < 0 || part >= 1L << bits) {
-                return List.of();
-            }
-            number = number << bits | part;
-        }
-        return List.of(IpAddress.of(
-                (number >> 24) + "." + (number >> 16 & 0xFF) + '.' + (number >> 8 & 0xFF) + '.' + (number & 0xFF)));
-    }
-
-    /** Decimal, or octal after 0, or hexadecimal after 0x; -1 for anything else. */
-    private static long part(String text) {
-        try {
-            return text.matches("0[xX][0-9a-fA-F]{1,8}|[0-9]{1,12}") ? Long.decode(text) : -1;
-        } catch (NumberFormatException notOctal) {
-            return -1;
-        }
+        return known == null ? Stream.ofNullable(IpAddress.parseLikeLibc(name)).toList() : known;
     }
 
     @Override

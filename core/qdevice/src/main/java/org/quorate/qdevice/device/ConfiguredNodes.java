@@ -51,7 +51,7 @@ record ConfiguredNodes(List<NodeInfo> nodes, OptionalLong version) {
         if (id != 0) {
             return id;
         }
-        IpAddress address = IpAddress.parse(map.text(node + "ring0_addr", ""));
+        IpAddress address = IpAddress.parseLikeLibc(map.text(node + "ring0_addr", ""));
         if (address == null || address.isV6()) {
             throw new UnusableSetting(node + "nodeid is missing, and ring0_addr is no IPv4 address to take for it");
         }

@@ -2,6 +2,7 @@ package org.quorate.cli.doctor;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.target.Patient;
 import org.quorate.diagnosis.gather.Gatherer;
 import org.quorate.diagnosis.gather.Survey;
+import org.quorate.posix.net.NameResolver;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +41,12 @@ public final class DashboardCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--listen takes ADDRESS:PORT, such as 127.0.0.1:8016 or [::1]:8016; not '" + listen + "'");
         }
-        String host = endpoint.group("host");
+        String host;
+        try {
+            host = NameResolver.canonical(endpoint.group("host"));
+        } catch (UnknownHostException malformed) {
+            throw new CommandFailure("cannot listen on " + listen + ": " + malformed.getMessage());
+        }
         InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(endpoint.group("port")));
         if (address.isUnresolved()) {
             throw new CommandFailure("cannot listen on " + listen + ": '" + host + "' resolves to no address");

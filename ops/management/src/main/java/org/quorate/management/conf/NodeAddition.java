@@ -67,11 +67,11 @@ public final class NodeAddition {
     public static void requireFree(ClusterConf conf, String name, Collection<String> addresses) throws Refusal {
         for (ListedNode other : conf.nodes()) {
             for (var used : other.addresses().entrySet()) {
-                IpAddress numeric = IpAddress.parse(used.getValue());
+                IpAddress numeric = IpAddress.parseLikeLibc(used.getValue());
                 if (!other.name().equals(name)
                         && addresses.stream()
                                 .anyMatch(address -> address.equals(used.getValue())
-                                        || (numeric != null && numeric.equals(IpAddress.parse(address))))) {
+                                        || (numeric != null && numeric.equals(IpAddress.parseLikeLibc(address))))) {
                     throw new Refusal("corosync: address '" + used.getValue() + "' already used on link "
                             + ClusterConf.addressKey(used.getKey()) + " by node '" + other.name() + "'");
                 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
+import org.quorate.posix.net.NameResolver;
 
 /** Sends notices to whoever collects SNMP traps, by UDP. */
 public final class TrapSender {
@@ -41,7 +42,8 @@ public final class TrapSender {
                 SnmpTrap.encode(notice, community, ++lastRequest, Instant.now().getEpochSecond());
         if (trap != null) {
             try (DatagramSocket socket = new DatagramSocket()) {
-                socket.send(new DatagramPacket(trap, trap.length, InetAddress.getAllByName(host)[0], port));
+                socket.send(new DatagramPacket(
+                        trap, trap.length, InetAddress.getAllByName(NameResolver.canonical(host))[0], port));
             }
         }
     }

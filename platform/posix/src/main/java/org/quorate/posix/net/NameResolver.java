@@ -15,8 +15,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
@@ -41,6 +43,9 @@ public final class NameResolver {
 
     /** NI_MAXHOST. */
     private static final int MAX_NAME_BYTES = 1025;
+
+    /** An IPv6 address that ends in an IPv4 address with a leading zero. */
+    private static final Pattern OCTAL_IN_V6 = Pattern.compile(".*:(?=[0-9]+\\.)([0-9]+\\.)*0[0-9][^:]*");
 
     private NameResolver() {}
 
@@ -122,16 +127,38 @@ public final class NameResolver {
     }
 
     /**
-     * The first address of a name as text, IPv4 before IPv6, for a process in which Java knows only /etc/hosts. What is numeric or unknown is
-     * returned as it is.
+     * The first address of a name as text, IPv4 before IPv6, for a process in which Java knows only /etc/hosts. An unknown name is returned as
+     * it is.
+     *
+     * @throws UnknownHostException as {@link #canonical} does
      */
-    public static String numeric(String host) {
-        return IpAddress.parse(host) != null
-                ? host
+    public static String numeric(String host) throws UnknownHostException {
+        return IpAddress.parse(canonical(host)) != null
+                ? canonical(host)
                 : resolve(host, Family.IPV4_FIRST).stream()
                         .findFirst()
                         .map(IpAddress::toString)
                         .orElse(host);
+    }
+
+    /**
+     * Rewrites a numeric address so that Java reads it as libc does: Java takes {@code 010.0.0.1} for decimal, and libc for octal. A name is
+     * returned as it is, and nothing is looked up.
+     *
+     * @throws UnknownHostException for a numeric address that libc refuses, such as {@code 08.0.0.1}
+     */
+    public static String canonical(String host) throws UnknownHostException {
+        if (IpAddress.parse(host) != null) {
+            return host;
+        }
+        IpAddress address = IpAddress.parseLikeLibc(host);
+        if (address != null) {
+            return address.toString();
+        }
+        if (IpAddress.isMalformedNumber(host) || OCTAL_IN_V6.matcher(host).matches()) {
+            throw new UnknownHostException(host + ": not a valid address");
+        }
+        return host;
     }
 
     /** The name that getnameinfo(3) has for an address, or its numeric text. */

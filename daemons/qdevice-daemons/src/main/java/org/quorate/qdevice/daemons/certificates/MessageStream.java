@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.posix.net.NameResolver;
 import org.quorate.qdevice.device.ServerAddress;
 import org.quorate.qdevice.wire.Framing;
 
@@ -42,7 +43,7 @@ public final class MessageStream {
 
     /** One or more. */
     public static List<InetAddress> addresses(String host, int ipVersion) throws UnknownHostException {
-        List<InetAddress> found = Stream.of(InetAddress.getAllByName(host))
+        List<InetAddress> found = Stream.of(InetAddress.getAllByName(NameResolver.canonical(host)))
                 .filter(address -> ipVersion != (address instanceof Inet4Address ? 6 : 4))
                 .toList();
         if (found.isEmpty()) {
