@@ -14,6 +14,7 @@
   <description>The quorum device and its server, without sockets and clocks.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

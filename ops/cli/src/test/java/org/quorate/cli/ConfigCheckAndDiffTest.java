@@ -49,6 +49,22 @@ final class ConfigCheckAndDiffTest {
     }
 
     @Test
+    void aValueThatTheQuorumDeviceRefusesIsAnError(@TempDir Path directory) throws IOException {
+        String file = file(
+                directory.resolve("c"),
+                "quorum {~provider: corosync_votequorum~device {~model: net~net {~host: 127.0.0.9~"
+                        + "algorithm: ffsplitt~port: 99999~handover: maybe~}~}~}");
+        assertThat(Main.execute("config", "check", "--any-machine", file)).isOne();
+        assertThat(console.out())
+                .contains(
+                        file + ":7: error: 'ffsplitt'",
+                        file + ":8: error: '99999'",
+                        file + ":9: error: 'maybe'",
+                        "\n3 errors, ",
+                        "but its quorum device would not");
+    }
+
+    @Test
     void warningsAloneAreNoFailureAndNoFileIsMade(@TempDir Path directory) throws IOException {
         String file = file(
                 directory.resolve("c"),

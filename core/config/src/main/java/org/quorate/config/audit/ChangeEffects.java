@@ -31,9 +31,7 @@ final class ChangeEffects {
 
     Verdict of(String key, @Nullable Key described, boolean isDerived) {
         if (described == null) {
-            return key.startsWith("quorum.device.")
-                    ? new Verdict(Change.Effect.RESTART, "of corosync-qdevice alone")
-                    : Verdict.RELOAD;
+            return Verdict.RELOAD;
         }
         if (described.isIgnored()) {
             return new Verdict(Change.Effect.NONE, "");
@@ -47,6 +45,7 @@ final class ChangeEffects {
         return switch (described.reload()) {
             case AT_ONCE -> Verdict.RELOAD;
             case STORED, FIXED -> new Verdict(Change.Effect.RESTART, "");
+            case DEVICE_RESTART -> new Verdict(Change.Effect.RESTART, "of corosync-qdevice alone");
             case BY_LINK -> ofLink(key, described);
         };
     }

@@ -15,7 +15,7 @@ import org.quorate.config.reading.ConfigurationResult;
 
 /**
  * All errors of a corosync.conf, then warnings. The daemon's reader stops at its first refusal. So that one is noted and mended in memory,
- * and the reader is asked again until it is content: there is an error exactly if a start would be refused.
+ * and the reader is asked again until it is content: there is an error exactly if the start of the node or of its quorum device would be refused.
  */
 public final class ConfigurationAudit {
     /** Each round mends one kind of error, or one address of a node. */
@@ -57,8 +57,16 @@ public final class ConfigurationAudit {
                 .toList();
     }
 
+    /** The errors that stop a node. Those that stop only its quorum device are not among them. */
     public List<Problem> errors() {
-        return problems().stream().filter(Problem::isError).toList();
+        return problems().stream()
+                .filter(problem -> problem.isError() && problem.kind() != Problem.Kind.DEVICE_ERROR)
+                .toList();
+    }
+
+    /** Whether the file has any error, including one that stops only the quorum device. */
+    public boolean hasErrors() {
+        return problems().stream().anyMatch(Problem::isError);
     }
 
     /** Whether it got to the end; else more errors may show when those told are mended. */

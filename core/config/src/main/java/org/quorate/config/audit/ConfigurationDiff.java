@@ -14,6 +14,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.Member;
 import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.key.DeviceKeys;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.TotemKeys;
 import org.quorate.config.reading.ConfigurationReader;
@@ -100,6 +101,10 @@ public record ConfigurationDiff(
                     && key.startsWith("totem.interface.")
                     && !key.endsWith(".mcastport")) {
                 // the defaults of a link that comes or goes
+                continue;
+            }
+            if ((from == null || to == null) && isDerived && described != null && DeviceKeys.contains(described)) {
+                // The defaults of a quorum device that is added or removed are no changes of their own.
                 continue;
             }
             ChangeEffects.Verdict verdict = effects.of(key, described, isDerived);

@@ -143,6 +143,12 @@ final class Draft {
         }
     }
 
+    void deviceError(String key, String what, String remedy) {
+        if (add(Problem.Kind.DEVICE_ERROR, key, what, remedy)) {
+            warnings.put(problems.getLast(), WarningCode.INVALID_DEVICE_VALUE.with(text(key)));
+        }
+    }
+
     void warning(Warning warning, String key, String what, String remedy) {
         if (add(Problem.Kind.WARNING, key, what, remedy)) {
             warnings.put(problems.getLast(), warning);

@@ -17,24 +17,9 @@ final class KeyWarnings {
     private static final Pattern NUMBERED = Pattern.compile("^(totem\\.interface|nodelist\\.node)\\.\\d+\\.");
     private static final Pattern OF_SUBSYSTEM = Pattern.compile("^logging\\.logger_subsys\\.[^.]+\\.");
 
-    /** Read by the quorum device, by Pacemaker or by other daemons, or known under a second name. */
+    /** Keys that are derived from others, or that clients, other daemons or other models of quorum device read. */
     private static final Pattern READ_ELSEWHERE = Pattern.compile(
-            "(uidgid|resources\\.(system|process)|logging\\.logging_daemon|quorum\\.device\\.(?!net\\.)[^.]+)\\..*"
-                    + "|nodelist\\.node\\.datacenterid|logging\\.(to_file|syslog_level)");
-
-    private static final String NET = "quorum.device.net.";
-    private static final List<String> NET_KEYS = List.of(
-            "host",
-            "port",
-            "tls",
-            "algorithm",
-            "tie_breaker",
-            "connect_timeout",
-            "force_ip_version",
-            "keep_active_partition_tie_breaker",
-            "second_host",
-            "second_port",
-            "handover");
+            "(uidgid|resources\\.(system|process)|logging\\.logging_daemon|quorum\\.device\\.(?!net\\.|heuristics\\.)[^.]+)\\..*");
 
     /** Sections of corosync 1 and 2, and what only corosync does. */
     private static final Pattern OBSOLETE = Pattern.compile(
@@ -47,15 +32,16 @@ final class KeyWarnings {
     }
 
     static void addTo(Draft draft) {
+        // These come first, because each key is reported only once.
+        DeviceProblems.addTo(draft);
+        AddressWarnings.addTo(draft);
         draft.keys("").stream().filter(key -> !draft.linesOf(key).isEmpty()).forEach(new KeyWarnings(draft)::look);
     }
 
     /** Whether any program of a cluster reads this key of the map. */
     static boolean isKnown(String key) {
         String path = pathOf(key);
-        return Keys.find(path) != null
-                || READ_ELSEWHERE.matcher(path).matches()
-                || (path.startsWith(NET) && NET_KEYS.contains(path.substring(NET.length())));
+        return Keys.find(path) != null || READ_ELSEWHERE.matcher(path).matches();
     }
 
     /** As {@link Key#path}. */
@@ -107,9 +93,7 @@ final class KeyWarnings {
         int dot = path.lastIndexOf('.');
         String name = path.substring(dot + 1);
         String section = path.substring(0, Math.max(0, dot));
-        String meant = path.startsWith(NET)
-                ? Spelling.nearest(name, NET_KEYS)
-                : MisspeltKey.meantBy(section, name.toLowerCase(Locale.ROOT));
+        String meant = MisspeltKey.meantBy(section, name.toLowerCase(Locale.ROOT));
         if (meant == null && Keys.find(section + '.' + name.toLowerCase(Locale.ROOT)) != null) {
             meant = name.toLowerCase(Locale.ROOT);
         }

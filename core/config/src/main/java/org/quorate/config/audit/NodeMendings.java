@@ -35,7 +35,7 @@ final class NodeMendings {
         }
         String key = keys.getFirst();
         boolean isV6 = isV6(draft, key.substring(key.lastIndexOf('.') + 1));
-        if (IpAddress.parse(text) != null) {
+        if (IpAddress.parseLikeLibc(text) != null) {
             draft.error(
                     TotemKeys.IP_VERSION.path(),
                     "ip_version is " + version + ", but " + text + " in line " + draft.lineOf(key)
@@ -53,7 +53,9 @@ final class NodeMendings {
             draft.error(
                     key,
                     "'" + text + "' is neither an address nor a name",
-                    "Write one address alone: without quotes, prefix length, port or comment");
+                    IpAddress.isMalformedNumber(text) && AddressWarnings.hasLeadingZero(text)
+                            ? AddressWarnings.DECIMAL_REMEDY
+                            : "Write one address alone: without quotes, prefix length, port or comment");
         }
         draft.machine().assumeAddress(text, isV6);
     }
@@ -74,7 +76,7 @@ final class NodeMendings {
         if (!draft.has(key)) {
             return Optional.empty();
         }
-        IpAddress number = IpAddress.parse(draft.text(key));
+        IpAddress number = IpAddress.parseLikeLibc(draft.text(key));
         return AddressPreference.of(draft.values().text(TotemKeys.IP_VERSION))
                 .choose(number != null ? List.of(number) : draft.machine().resolve(draft.text(key)));
     }

@@ -13,6 +13,8 @@ public record Problem(Kind kind, String file, int line, String key, String what,
         ERROR,
         /** No node starts with it on this machine. */
         MACHINE_ERROR,
+        /** A node starts, but its quorum device does not. */
+        DEVICE_ERROR,
         /** A node starts, but may not do what was meant. */
         WARNING
     }

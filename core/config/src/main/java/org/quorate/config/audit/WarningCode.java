@@ -34,6 +34,10 @@ enum WarningCode {
     UNKNOWN_WORD,
     KEY_OF_OTHER_TRANSPORT,
     PUNCTUATION_IN_VALUE,
+    UNSUPPORTED_DEVICE_MODEL,
+    FFSPLIT_VOTES,
+    INVALID_DEVICE_VALUE,
+    UNUSUAL_ADDRESS,
     OF_DAEMON;
 
     /** @param values what distinguishes warnings of this kind; never a line number or a position in the node list */

@@ -123,9 +123,12 @@ public final class LenientReading {
                         + (line.value().contains("#") ? "; a comment needs a line of its own" : "");
             }
         }
+        if (key.startsWith("uidgid.")) {
+            return "Write a whole number below 4294967295, or a name";
+        }
         Key described = Keys.find(key.replaceFirst("\\.\\d+\\.", "."));
         if (described == null) {
-            return "Write a whole number" + (key.startsWith("uidgid.") ? " below 4294967295, or a name" : "");
+            return "Write a whole number";
         }
         String unit = described.unitText().isEmpty() ? "" : " of " + described.unitText();
         String range = described.rangeText().isEmpty() ? "" : ": " + described.rangeText();

@@ -41,10 +41,17 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
             for (int number : instances(configured, section)) {
                 KeyValues here = values.at(number);
                 section.keys().stream()
-                        .filter(key -> !key.equals(LinkKeys.LINKNUMBER))
+                        .filter(key -> !key.equals(LinkKeys.LINKNUMBER) && !key.equals(DeviceKeys.HEURISTICS_EXEC))
                         .filter(key ->
                                 here.given(key) != null || !key.defaultText().isEmpty())
                         .forEach(key -> all.add(of(key, here)));
+            }
+            if (section.equals(DeviceKeys.HEURISTICS)) {
+                configured.withPrefix(DeviceKeys.EXEC_PREFIX).forEach((path, command) -> {
+                    if (DeviceKeys.isExec(path)) {
+                        all.add(new EffectiveValue(DeviceKeys.HEURISTICS_EXEC, path, command.text(), Origin.FILE, ""));
+                    }
+                });
             }
         }
         return all;
@@ -66,8 +73,8 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
 
     private static Set<Integer> instances(Cmap configured, Section section) {
         if (!section.isRepeated()) {
-            boolean isAbsent = section.equals(QuorumKeys.DEVICE)
-                    && configured.withPrefix(section.path() + '.').isEmpty();
+            boolean isAbsent = section.path().startsWith(QuorumKeys.DEVICE.path())
+                    && configured.withPrefix(QuorumKeys.DEVICE.path() + '.').isEmpty();
             return isAbsent ? Set.of() : Set.of(0);
         }
         Set<Integer> numbers = numbers(configured, section);

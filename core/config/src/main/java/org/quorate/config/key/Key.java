@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.CmapType;
@@ -24,6 +25,9 @@ public final class Key {
         String violation(long value, KeyValues others);
     }
 
+    /** The lowest and the highest number that a key takes. */
+    public record Limits(long minimum, long maximum) {}
+
     private final Section section;
     private final String name;
     private final CmapType type;
@@ -43,6 +47,8 @@ public final class Key {
     private boolean isFlag;
     private boolean isPublished;
     private boolean isSecret;
+    private @Nullable Limits limits;
+    private @Nullable Pattern synonyms;
     private boolean isIgnored;
     private boolean isForMulticast;
 
@@ -109,6 +115,18 @@ public final class Key {
     Key oneOf(String... known) {
         words = List.of(known);
         return range(String.join(", ", known));
+    }
+
+    /** Sets the numbers that {@link #accepts} allows beside the words. The engine does not enforce them. */
+    Key between(long minimum, long maximum) {
+        limits = new Limits(minimum, maximum);
+        return range((range.isEmpty() ? "" : range + ", or ") + minimum + " to " + maximum);
+    }
+
+    /** Sets other spellings of the words, which {@link #accepts} allows but the manual does not list. */
+    Key orMatching(String regex) {
+        synonyms = Pattern.compile(regex);
+        return this;
     }
 
     /** The parser's error for another word. */
@@ -258,6 +276,22 @@ public final class Key {
     /** The words that it knows; empty if it takes a number or any text. */
     public List<String> words() {
         return words;
+    }
+
+    /** The numbers that it takes; {@code null} if only its type or its words limit it. */
+    public @Nullable Limits limits() {
+        return limits;
+    }
+
+    /** Whether the text is one of its words or a decimal number within its limits. A key without either accepts any text. */
+    public boolean accepts(String text) {
+        if (limits != null && text.matches("[+-]?[0-9]{1,18}")) {
+            long number = Long.parseLong(text);
+            return number >= limits.minimum() && number <= limits.maximum();
+        }
+        return (limits == null && words.isEmpty())
+                || knows(text)
+                || (synonyms != null && synonyms.matcher(text).matches());
     }
 
     /** Why the parser refuses this text, or {@code null}. */

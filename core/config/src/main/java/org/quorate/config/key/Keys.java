@@ -15,9 +15,12 @@ public final class Keys {
             NodeKeys.NODE,
             QuorumKeys.QUORUM,
             QuorumKeys.DEVICE,
+            DeviceKeys.NET,
+            DeviceKeys.HEURISTICS,
             ProcessKeys.LOGGING,
             ProcessKeys.SYSTEM,
             ProcessKeys.RESOURCES,
+            ProcessKeys.UIDGID,
             ProcessKeys.QUORATE);
 
     private static final Map<String, Key> BY_PATH = all().collect(Collectors.toMap(Key::path, key -> key));
@@ -30,7 +33,7 @@ public final class Keys {
 
     /** @param path as {@link Key#path} */
     public static @Nullable Key find(String path) {
-        return BY_PATH.get(path);
+        return DeviceKeys.isExec(path) ? DeviceKeys.HEURISTICS_EXEC : BY_PATH.get(path);
     }
 
     /** Of the keys that a reload treats so. */

@@ -14,6 +14,9 @@ public final class NodeKeys {
     public static final Key NAME = NODE.text("name").means("a machine finds itself by it; required with several links");
     public static final Key QUORUM_VOTES = NODE.u32("quorum_votes").byDefault(1).means("votes of the node");
 
+    public static final Key DATACENTER_ID =
+            NODE.text("datacenterid").means("a number that the quorum device reports to qnetd");
+
     /** By link. */
     public static final List<Key> ADDRESSES = IntStream.range(0, 8)
             .mapToObj(link -> NODE.text("ring" + link + "_addr")

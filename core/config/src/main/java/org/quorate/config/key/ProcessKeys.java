@@ -7,6 +7,7 @@ public final class ProcessKeys {
     public static final Section LOGGING = Section.single("logging");
     public static final Section SYSTEM = Section.single("system");
     public static final Section RESOURCES = Section.single("resources");
+    public static final Section UIDGID = Section.single("uidgid");
     public static final Section QUORATE = Section.single("quorate");
 
     public static final Key TIMESTAMP = LOGGING.text("timestamp")
@@ -39,6 +40,9 @@ public final class ProcessKeys {
             LOGGING.text("debug").oneOf("on", "off", "trace").byDefault("off").means("adds lines for developers");
     public static final Key SUBSYS =
             LOGGING.text("subsys").means("in a section logger_subsys: the part, such as TOTEM, that its keys are for");
+    public static final Key TO_FILE = LOGGING.text("to_file").oneOf("yes", "no").means("older name of to_logfile");
+    public static final Key SYSLOG_LEVEL =
+            LOGGING.text("syslog_level").range("emerg to debug").means("older name of syslog_priority");
     public static final Key TAGS = LOGGING.text("tags").ignored().means("no effect");
 
     public static final Key MOVE_TO_ROOT_CGROUP = SYSTEM.text("move_to_root_cgroup")
@@ -79,6 +83,14 @@ public final class ProcessKeys {
             .range("2 to 120")
             .byDefault(6)
             .means("of corosync's watchdog; Quorate opens none");
+
+    public static final Key WATCHDOG_DEVICE =
+            RESOURCES.text("watchdog_device").ignored().means("no effect; Quorate opens no watchdog");
+
+    public static final Key UID =
+            UIDGID.text("uid").means("name or id of a user who may connect as a local client; may be repeated");
+    public static final Key GID =
+            UIDGID.text("gid").means("name or id of a group that may connect as a local client; may be repeated");
 
     public static final Key RECORDING = QUORATE.text("recording")
             .range("off, or a size with K, M or G from 1M to an eighth of the heap")

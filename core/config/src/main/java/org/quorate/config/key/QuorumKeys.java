@@ -49,11 +49,15 @@ public final class QuorumKeys {
             .means("Quorate's own: accepts a list of tie breakers without wait_for_all, as corosync does");
 
     public static final Key DEVICE_MODEL =
-            DEVICE.text("model").means("says that there is a quorum device; net for corosync-qdevice");
-    public static final Key DEVICE_TIMEOUT_MS =
-            DEVICE.millis("timeout").byDefault(10_000).means("a device that is silent for so long has no vote");
-    public static final Key DEVICE_SYNC_TIMEOUT_MS =
-            DEVICE.millis("sync_timeout").byDefault(30_000).means("how long a new ring waits for the device");
+            DEVICE.text("model").oneOf("net").means("says that there is a quorum device; net for corosync-qdevice");
+    public static final Key DEVICE_TIMEOUT_MS = DEVICE.millis("timeout")
+            .between(10, 36_000_000)
+            .byDefault(10_000)
+            .means("a device that is silent for so long has no vote");
+    public static final Key DEVICE_SYNC_TIMEOUT_MS = DEVICE.millis("sync_timeout")
+            .between(10, 36_000_000)
+            .byDefault(30_000)
+            .means("how long a new ring waits for the device");
     public static final Key DEVICE_VOTES =
             DEVICE.u32("votes").derived("nodes - 1").means("votes of the device");
     public static final Key DEVICE_MASTER_WINS =

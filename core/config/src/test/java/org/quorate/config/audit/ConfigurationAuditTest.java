@@ -100,6 +100,7 @@ final class ConfigurationAuditTest {
             nodeid: 2         | nodeid: two              | ERROR 15 .*whole number
             nodeid: 2         | nodeid: 70000            | ERROR 15 nodeid 70000 is above
             cluster_name: lab | token: 3000ms            | ERROR 3 .*Write 'token: 3000'
+            totem {           | uidgid {~uid: 4294967295~}~totem { | ERROR 2 .*below 4294967295, or a name
             cluster_name: lab | hold: 3                  | ERROR 3 The token hold timeout.*Change hold
             cluster_name: lab | join: 9000               | ERROR 3 The consensus.*Change join
             cluster_name: lab | transport: udpu          | ERROR 5 crypto_cipher & crypto_hash

@@ -2,10 +2,11 @@ package org.quorate.qdevice.device;
 
 import java.util.List;
 import java.util.Map;
+import org.quorate.config.key.DeviceKeys;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.QuorumKeys;
 import org.quorate.qdevice.AdvancedSettings;
-import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
-import org.quorate.qdevice.server.ServerSettings;
 import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.TlsMode;
@@ -15,8 +16,6 @@ public final class DeviceSettings {
     /** Of the keys that a device reads. */
     public static final List<String> PREFIXES = List.of(
             "quorum.", "nodelist.", "totem.cl", "totem.config_version", "runtime.votequorum.this_node_id", "logging.");
-
-    private static final String NET = "quorum.device.net.";
 
     public final AdvancedSettings advanced;
     public final String cluster;
@@ -47,67 +46,61 @@ public final class DeviceSettings {
     public DeviceSettings(Map<String, String> values, AdvancedSettings advanced) throws UnusableSetting {
         MapValues map = new MapValues(values);
         this.advanced = advanced;
-        String model = map.required("quorum.device.model", "Can't read quorum.device.model cmap key.");
-        if (!model.equals("net")) {
+        String model = map.required(QuorumKeys.DEVICE_MODEL.path(), "Can't read quorum.device.model cmap key.");
+        if (!QuorumKeys.DEVICE_MODEL.accepts(model)) {
             throw new UnusableSetting("Configured device model " + model + " is not supported.");
         }
         nodeId = map.unsigned("runtime.votequorum.this_node_id", 0);
         servers = servers(map);
         cluster = map.required("totem.cluster_name", "Cluster name (totem.cluster_name) has to be defined.");
         tls = tls(map);
-        algorithm = algorithm(map.text(NET + "algorithm", "ffsplit"), advanced);
-        tieBreaker = tieBreaker(map.text(NET + "tie_breaker", "lowest"));
-        keepsActive = map.flag(NET + "keep_active_partition_tie_breaker", true);
-        handsOver = map.flag(NET + "handover", true) && algorithm != Algorithm.TEST;
+        algorithm = algorithm(map.text(DeviceKeys.ALGORITHM), advanced);
+        tieBreaker =
+                tieBreaker(map.accepted(DeviceKeys.TIE_BREAKER, "tie_breaker must be lowest|highest|valid_node_id"));
+        keepsActive = map.flag(DeviceKeys.KEEP_ACTIVE_PARTITION);
+        handsOver = map.flag(DeviceKeys.HANDOVER) && algorithm != Algorithm.TEST;
         waitsForAll = map.unsigned("quorum.wait_for_all", 0) != 0;
         timeoutMillis = timeout(map);
-        syncTimeoutMillis = map.number("quorum.device.sync_timeout", 30_000, 10, 36_000_000);
+        syncTimeoutMillis = map.number(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS);
         heartbeatMillis = Math.min(
                 Math.max(timeoutMillis * 4 / 5, advanced.number("net_heartbeat_interval_min")),
                 advanced.number("net_heartbeat_interval_max"));
         connectMillis = map.number(
-                NET + "connect_timeout",
+                DeviceKeys.CONNECT_TIMEOUT_MS.path(),
                 heartbeatMillis,
                 advanced.number("net_min_connect_timeout"),
                 advanced.number("net_max_connect_timeout"));
-        String version = map.text(NET + "force_ip_version", "0");
-        if (!version.matches("[046]")) {
-            throw new UnusableSetting("force_ip_version must be one of 0|4|6");
-        }
-        ipVersion = Integer.parseInt(version);
+        ipVersion =
+                Integer.parseInt(map.accepted(DeviceKeys.FORCE_IP_VERSION, "force_ip_version must be one of 0|4|6"));
     }
 
     static long timeout(MapValues map) throws UnusableSetting {
-        return map.number("quorum.device.timeout", 10_000, 10, 36_000_000);
+        return map.number(QuorumKeys.DEVICE_TIMEOUT_MS);
     }
 
     static List<ServerAddress> servers(MapValues map) throws UnusableSetting {
-        ServerAddress first = server(map, NET);
-        if (map.text(NET + "second_host", "").isEmpty()) {
+        ServerAddress first = server(map, DeviceKeys.HOST, DeviceKeys.PORT);
+        if (map.text(DeviceKeys.SECOND_HOST).isEmpty()) {
             return List.of(first);
         }
-        ServerAddress second = server(map, NET + "second_");
+        ServerAddress second = server(map, DeviceKeys.SECOND_HOST, DeviceKeys.SECOND_PORT);
         if (second.equals(first)) {
-            throw new UnusableSetting(NET + "second_host must be another server than host");
+            throw new UnusableSetting(DeviceKeys.SECOND_HOST.path() + " must be another server than host");
         }
         return List.of(first, second);
     }
 
-    private static ServerAddress server(MapValues map, String prefix) throws UnusableSetting {
+    private static ServerAddress server(MapValues map, Key host, Key port) throws UnusableSetting {
         return new ServerAddress(
-                map.required(prefix + "host", "Qdevice net daemon address is not defined (" + prefix + "host)"),
-                (int) SettingText.number(
-                        map.text(prefix + "port", Integer.toString(ServerSettings.PORT)),
-                        1,
-                        65535,
-                        prefix + "port must be in range 1-65535"));
+                map.required(host.path(), "Qdevice net daemon address is not defined (" + host.path() + ")"),
+                Integer.parseInt(map.accepted(port, port.path() + " must be in range 1-65535")));
     }
 
     private static TlsMode tls(MapValues map) throws UnusableSetting {
-        if (map.text(NET + "tls", "").equalsIgnoreCase("required")) {
+        if (map.text(DeviceKeys.TLS).equalsIgnoreCase("required")) {
             return TlsMode.REQUIRED;
         }
-        return map.flag(NET + "tls", true) ? TlsMode.SUPPORTED : TlsMode.UNSUPPORTED;
+        return map.flag(DeviceKeys.TLS) ? TlsMode.SUPPORTED : TlsMode.UNSUPPORTED;
     }
 
     private static Algorithm algorithm(String name, AdvancedSettings advanced) throws UnusableSetting {
@@ -124,13 +117,11 @@ public final class DeviceSettings {
         };
     }
 
-    private static TieBreaker tieBreaker(String text) throws UnusableSetting {
+    private static TieBreaker tieBreaker(String text) {
         return switch (text) {
             case "lowest" -> TieBreaker.LOWEST;
             case "highest" -> TieBreaker.HIGHEST;
-            default ->
-                TieBreaker.named((int)
-                        SettingText.number(text, 1, 0xffff_ffffL, "tie_breaker must be lowest|highest|valid_node_id"));
+            default -> TieBreaker.named((int) Long.parseLong(text));
         };
     }
 

@@ -3,6 +3,7 @@ package org.quorate.qdevice.device;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.base.log.Level;
+import org.quorate.config.key.DeviceKeys;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.LineLog;
 import org.quorate.qdevice.UnusableSetting;
@@ -19,13 +20,11 @@ record HeuristicsPlan(
         long timeoutMillis,
         long syncTimeoutMillis,
         long intervalMillis) {
-    private static final String SECTION = "quorum.device.heuristics.";
-    private static final String EXEC = SECTION + "exec_";
 
     static HeuristicsPlan read(MapValues map, DeviceSettings settings, LineLog log) throws UnusableSetting {
         AdvancedSettings advanced = settings.advanced;
-        boolean isSyncOnly = map.text(SECTION + "mode", "").equalsIgnoreCase("sync");
-        SortedMap<String, String> commands = isSyncOnly || map.flag(SECTION + "mode", false)
+        boolean isSyncOnly = map.text(DeviceKeys.HEURISTICS_MODE).equalsIgnoreCase("sync");
+        SortedMap<String, String> commands = isSyncOnly || map.flag(DeviceKeys.HEURISTICS_MODE)
                 ? commands(map, advanced.number("heuristics_max_execs"), log)
                 : new TreeMap<>();
         int least = advanced.number("heuristics_min_timeout");
@@ -33,10 +32,10 @@ record HeuristicsPlan(
         return new HeuristicsPlan(
                 commands,
                 !isSyncOnly && !commands.isEmpty(),
-                map.number(SECTION + "timeout", settings.timeoutMillis / 2, least, most),
-                map.number(SECTION + "sync_timeout", settings.syncTimeoutMillis / 2, least, most),
+                map.number(DeviceKeys.HEURISTICS_TIMEOUT_MS.path(), settings.timeoutMillis / 2, least, most),
+                map.number(DeviceKeys.HEURISTICS_SYNC_TIMEOUT_MS.path(), settings.syncTimeoutMillis / 2, least, most),
                 map.number(
-                        SECTION + "interval",
+                        DeviceKeys.HEURISTICS_INTERVAL_MS.path(),
                         settings.timeoutMillis * 3,
                         advanced.number("heuristics_min_interval"),
                         advanced.number("heuristics_max_interval")));
@@ -45,10 +44,10 @@ record HeuristicsPlan(
     private static SortedMap<String, String> commands(MapValues map, int most, LineLog log) {
         SortedMap<String, String> commands = new TreeMap<>();
         map.values().forEach((key, line) -> {
-            if (key.startsWith(EXEC) && key.indexOf('.', EXEC.length()) >= 0) {
+            if (key.startsWith(DeviceKeys.EXEC_PREFIX) && !DeviceKeys.isExec(key)) {
                 log.log(Level.WARNING, key + " key is not correct heuristics exec name. Ignoring");
-            } else if (key.startsWith(EXEC)) {
-                commands.put(key.substring(EXEC.length()), line);
+            } else if (key.startsWith(DeviceKeys.EXEC_PREFIX)) {
+                commands.put(key.substring(DeviceKeys.EXEC_PREFIX.length()), line);
             }
         });
         if (commands.isEmpty()) {

@@ -1,6 +1,8 @@
 package org.quorate.qdevice.device;
 
 import java.util.Map;
+import java.util.Objects;
+import org.quorate.config.key.Key;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
 
@@ -10,6 +12,11 @@ record MapValues(Map<String, String> values) {
         return values.getOrDefault(key, absent);
     }
 
+    /** Returns the default of the key if it is not set. */
+    String text(Key key) {
+        return text(key.path(), key.defaultText());
+    }
+
     String required(String key, String complaint) throws UnusableSetting {
         if (text(key, "").isEmpty()) {
             throw new UnusableSetting(complaint);
@@ -17,8 +24,22 @@ record MapValues(Map<String, String> values) {
         return text(key, "");
     }
 
-    boolean flag(String key, boolean absent) throws UnusableSetting {
-        return SettingText.flag(text(key, absent ? "on" : "off"), key + " value is not valid.");
+    boolean flag(Key key) throws UnusableSetting {
+        return SettingText.flag(text(key), key.path() + " value is not valid.");
+    }
+
+    /** Reads a number with the default and the limits of its key. */
+    long number(Key key) throws UnusableSetting {
+        Key.Limits limits = Objects.requireNonNull(key.limits(), key.path());
+        return number(key.path(), Long.parseLong(key.defaultText()), limits.minimum(), limits.maximum());
+    }
+
+    /** Returns the value of the key if the key accepts it, and otherwise throws the complaint. */
+    String accepted(Key key, String complaint) throws UnusableSetting {
+        if (!key.accepts(text(key))) {
+            throw new UnusableSetting(complaint);
+        }
+        return text(key);
     }
 
     /** The range is for a value that is given. */

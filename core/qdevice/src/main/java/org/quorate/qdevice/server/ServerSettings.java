@@ -1,5 +1,6 @@
 package org.quorate.qdevice.server;
 
+import org.quorate.config.key.DeviceKeys;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.wire.TlsMode;
 
@@ -11,7 +12,7 @@ import org.quorate.qdevice.wire.TlsMode;
  */
 public record ServerSettings(
         String address, int port, TlsMode tls, boolean requiresCertificate, int maxClients, AdvancedSettings advanced) {
-    public static final int PORT = 5403;
+    public static final int PORT = DeviceKeys.DEFAULT_PORT;
 
     /** The defaults, but for TLS. */
     public static ServerSettings of(TlsMode tls) {

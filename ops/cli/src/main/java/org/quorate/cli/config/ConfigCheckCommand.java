@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = "All errors of a file with line and remedy, then warnings. Changes nothing, and needs no root."
-                + " Exit status 0 a node would start with it, 1 it would not.")
+                + " Exit status 0 a node and its quorum device would start with it, 1 they would not.")
 final class ConfigCheckCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}")
     private String file = ConfigCommand.USUAL_FILE;
@@ -37,6 +37,6 @@ final class ConfigCheckCommand implements Callable<Integer> {
                 : ConfigurationAudit.here(file, machine, StartProspect::rehearse);
         AuditText report = new AuditText(file, audit, anyMachine);
         System.out.print(json ? report.json() + '\n' : report.text());
-        return audit.errors().isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+        return audit.hasErrors() ? ExitCode.ERROR : ExitCode.OK;
     }
 }

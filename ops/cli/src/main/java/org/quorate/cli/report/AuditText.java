@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.config.audit.Problem;
@@ -17,7 +16,7 @@ public record AuditText(String file, ConfigurationAudit audit, boolean anyMachin
         List<String> lines = new ArrayList<>();
         for (Problem problem : audit.problems()) {
             String kind = switch (problem.kind()) {
-                case ERROR -> "error";
+                case ERROR, DEVICE_ERROR -> "error";
                 case MACHINE_ERROR -> "error on this machine";
                 case WARNING -> "warning";
             };
@@ -30,11 +29,15 @@ public record AuditText(String file, ConfigurationAudit audit, boolean anyMachin
     }
 
     private String summary() {
-        int errors = audit.errors().size();
+        int errors = (int) audit.problems().stream().filter(Problem::isError).count();
         String counts = Words.count(errors, "error") + ", "
                 + Words.count(audit.problems().size() - errors, "warning") + ": ";
         if (errors == 0) {
             return counts + (anyMachine ? "a listed node" : "this node") + " would start with this file.";
+        }
+        if (audit.errors().isEmpty()) {
+            return counts + (anyMachine ? "a listed node" : "this node")
+                    + " would start with this file, but its quorum device would not.";
         }
         boolean isOfFile = audit.errors().getFirst().kind() == Problem.Kind.ERROR;
         return counts
@@ -59,13 +62,12 @@ public record AuditText(String file, ConfigurationAudit audit, boolean anyMachin
 
     /** One document, {@code quorate.config-check}. */
     public String json() {
-        ObjectNode json = JsonDocument.begin("quorate.config-check")
-                .put("file", file)
-                .put("starts", audit.errors().isEmpty());
+        ObjectNode json =
+                JsonDocument.begin("quorate.config-check").put("file", file).put("starts", !audit.hasErrors());
         ArrayNode problems = json.putArray("problems");
         for (Problem problem : audit.problems()) {
             problems.addObject()
-                    .put("kind", problem.kind().name().toLowerCase(Locale.ROOT))
+                    .put("kind", jsonValue(problem.kind()))
                     .put("file", problem.file())
                     .put("line", problem.line() == 0 ? null : Integer.valueOf(problem.line()))
                     .put("key", problem.key().isEmpty() ? null : problem.key())
@@ -74,5 +76,13 @@ public record AuditText(String file, ConfigurationAudit audit, boolean anyMachin
         }
         unchecked().forEach(json.putArray("unchecked")::add);
         return json.toString();
+    }
+
+    private static String jsonValue(Problem.Kind kind) {
+        return switch (kind) {
+            case ERROR, DEVICE_ERROR -> "error";
+            case MACHINE_ERROR -> "machine_error";
+            case WARNING -> "warning";
+        };
     }
 }

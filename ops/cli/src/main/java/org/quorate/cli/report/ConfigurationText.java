@@ -14,7 +14,11 @@ public final class ConfigurationText {
     public static String table(List<EffectiveValue> values) {
         int keys =
                 values.stream().mapToInt(value -> value.path().length()).max().orElse(1);
-        String row = "%-" + keys + "s  %-22s  %-10s  %s\n";
+        int reloads = values.stream()
+                .mapToInt(value -> value.key().reload().words().length())
+                .max()
+                .orElse(1);
+        String row = "%-" + keys + "s  %-22s  %-" + reloads + "s  %s\n";
         StringBuilder text = new StringBuilder(row.formatted("key", "value", "reload", "from"));
         for (EffectiveValue value : values) {
             text.append(row.formatted(
@@ -54,7 +58,7 @@ public final class ConfigurationText {
                                     : value.key().unitText())
                     .put("from", origin(value))
                     .put("rule", value.rule().isEmpty() ? null : value.rule())
-                    .put("reload", value.key().reload().words().replace(' ', '_'));
+                    .put("reload", value.key().reload().jsonValue());
         }
         return json.toString();
     }

@@ -21,6 +21,7 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFiles;
 import org.quorate.config.host.HostEnvironment;
+import org.quorate.config.key.DeviceKeys;
 import org.quorate.config.key.EffectiveValue;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
@@ -73,10 +74,12 @@ final class ConfSource {
 
     static Settings settings(Cmap map) {
         Map<String, String> values = new TreeMap<>();
-        // the device reads its own keys, which are not described
+        // The defaults of the keys that only the device reads are left out, because nodes of older releases do not
+        // report them and
+        // would seem to have another file.
         map.withPrefix("quorum.device.").forEach((key, value) -> values.put(key, value.text()));
         for (EffectiveValue value : EffectiveValue.allOf(map)) {
-            if (value.text() != null) {
+            if (value.text() != null && !DeviceKeys.contains(value.key())) {
                 values.put(value.path(), value.text());
             }
         }

@@ -1,0 +1,117 @@
+package org.quorate.config.audit;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.quorate.base.IpAddress;
+import org.quorate.base.Spelling;
+import org.quorate.config.key.DeviceKeys;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.Keys;
+import org.quorate.config.key.QuorumKeys;
+
+/** Finds the values that the engine stores without complaint, and with which corosync-qdevice then does not start. */
+final class DeviceProblems {
+    /** The audit cannot see the device's command line, so it names the settings of {@code -S} that lift a limit. */
+    private static final Map<Key, String> ADVANCED_SETTINGS = Map.of(
+            DeviceKeys.CONNECT_TIMEOUT_MS, "net_min_connect_timeout or net_max_connect_timeout",
+            DeviceKeys.HEURISTICS_TIMEOUT_MS, "heuristics_min_timeout or heuristics_max_timeout",
+            DeviceKeys.HEURISTICS_SYNC_TIMEOUT_MS, "heuristics_min_timeout or heuristics_max_timeout",
+            DeviceKeys.HEURISTICS_INTERVAL_MS, "heuristics_min_interval or heuristics_max_interval");
+
+    private static final String CONSEQUENCE = ", so corosync-qdevice will not start";
+
+    private final Draft draft;
+    private final KeyValues values;
+
+    private DeviceProblems(Draft draft) {
+        this.draft = draft;
+        values = draft.values();
+    }
+
+    static void addTo(Draft draft) {
+        DeviceProblems problems = new DeviceProblems(draft);
+        Keys.all()
+                .filter(key -> DeviceKeys.contains(key)
+                        || key.equals(QuorumKeys.DEVICE_TIMEOUT_MS)
+                        || key.equals(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS))
+                .forEach(problems::checkValue);
+        problems.checkServers();
+        problems.checkModel();
+    }
+
+    private void checkValue(Key key) {
+        String value = draft.text(key.path());
+        if (draft.has(key.path()) && !key.accepts(value)) {
+            draft.deviceError(
+                    key.path(),
+                    "'" + value + "' is not a valid value of " + key.path() + CONSEQUENCE,
+                    remedy(key, value));
+        }
+    }
+
+    private static String remedy(Key key, String value) {
+        String meant = key.words().isEmpty() || value.length() < 3
+                ? null
+                : Spelling.nearest(value.toLowerCase(Locale.ROOT), key.words());
+        String choice = key.words().isEmpty()
+                ? "a whole number" + (key.unitText().isEmpty() ? "" : " of " + key.unitText()) + " from "
+                        + key.rangeText()
+                : "one of these: " + key.rangeText();
+        String remedy = meant == null
+                ? "Write " + choice
+                : "Write '" + key.name() + ": " + meant + "' if that is meant, or else " + choice;
+        if (key.equals(DeviceKeys.ALGORITHM) && value.equals("test")) {
+            return remedy
+                    + ". The algorithm test makes every partition quorate, and needs '-S net_test_algorithm_enabled=on'";
+        }
+        return ADVANCED_SETTINGS.containsKey(key)
+                ? remedy + ", unless the device is started with -S " + ADVANCED_SETTINGS.get(key)
+                : remedy;
+    }
+
+    private void checkServers() {
+        for (Key key : List.of(DeviceKeys.HOST, DeviceKeys.SECOND_HOST)) {
+            String host = values.text(key);
+            if (IpAddress.isMalformedNumber(host)) {
+                draft.deviceError(
+                        key.path(),
+                        "'" + host + "' is neither an address nor a name, so corosync-qdevice cannot connect",
+                        AddressWarnings.DECIMAL_REMEDY);
+            }
+        }
+        String second = values.text(DeviceKeys.SECOND_HOST);
+        if (!second.isEmpty()
+                && second.equals(values.text(DeviceKeys.HOST))
+                && values.text(DeviceKeys.SECOND_PORT).equals(values.text(DeviceKeys.PORT))) {
+            draft.deviceError(
+                    DeviceKeys.SECOND_HOST.path(),
+                    "second_host is the same server as host" + CONSEQUENCE,
+                    "Name another server, or remove the line");
+        }
+    }
+
+    private void checkModel() {
+        String model = values.text(QuorumKeys.DEVICE_MODEL);
+        if (model.isEmpty()) {
+            return;
+        }
+        if (!QuorumKeys.DEVICE_MODEL.accepts(model)) {
+            // This is no error, because another program may provide the device.
+            draft.warning(
+                    WarningCode.UNSUPPORTED_DEVICE_MODEL.with(model),
+                    QuorumKeys.DEVICE_MODEL.path(),
+                    "The model '" + model + "' is not supported" + CONSEQUENCE,
+                    "Write 'model: net', unless another program provides the quorum device");
+        } else if (draft.has(DeviceKeys.HOST.path())
+                && values.text(DeviceKeys.ALGORITHM).equals("ffsplit")
+                && values.number(QuorumKeys.DEVICE_VOTES) != 1) {
+            draft.warning(
+                    WarningCode.FFSPLIT_VOTES.with(),
+                    QuorumKeys.DEVICE_VOTES.path(),
+                    "The algorithm ffsplit needs 'votes: 1'" + CONSEQUENCE,
+                    "Write 'votes: 1' in the section device");
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package org.quorate.config.key;
+
+/**
+ * The sections {@code quorum.device.net} and {@code quorum.device.heuristics} (spec 80 §7.1, §8.2). Like corosync, the engine stores any
+ * value of these keys as text. Only corosync-qdevice refuses one that the key does not {@linkplain Key#accepts accept}.
+ */
+public final class DeviceKeys {
+    public static final Section NET = Section.single("quorum.device.net");
+    public static final Section HEURISTICS = Section.single("quorum.device.heuristics");
+
+    /** The TCP port of qnetd, unless it is configured otherwise. */
+    public static final int DEFAULT_PORT = 5403;
+
+    /** What the key of each command of the heuristics begins with, in the map. */
+    public static final String EXEC_PREFIX = HEURISTICS.path() + ".exec_";
+
+    private static final String SWITCH = "(?i)on|yes|1|off|no|0";
+    private static final int MIN_TIMEOUT_MS = 1000;
+    private static final int MAX_TIMEOUT_MS = 120_000;
+
+    public static final Key HOST = net("host").means("address or name of qnetd; required");
+    public static final Key PORT = port("port").means("TCP port of qnetd");
+    public static final Key TLS = net("tls")
+            .oneOf("on", "off", "required")
+            .orMatching(SWITCH + "|required")
+            .byDefault("on")
+            .means("on: uses TLS if qnetd offers it; required: does not connect without it");
+    public static final Key ALGORITHM = net("algorithm")
+            .oneOf("ffsplit", "lms", "2nodelms")
+            .byDefault("ffsplit")
+            .means("how qnetd chooses the partition that gets the vote; ffsplit needs `votes: 1`");
+    public static final Key TIE_BREAKER = net("tie_breaker")
+            .oneOf("lowest", "highest")
+            .between(1, 0xffff_ffffL)
+            .byDefault("lowest")
+            .means("the id of the node whose partition wins a tie");
+    public static final Key CONNECT_TIMEOUT_MS = net("connect_timeout")
+            .unit("ms")
+            .between(MIN_TIMEOUT_MS, MAX_TIMEOUT_MS)
+            .derivedText("0.8 * quorum.device.timeout", DeviceKeys::connectTimeoutMs)
+            .means("how long an attempt to connect to qnetd may take");
+    public static final Key FORCE_IP_VERSION = net("force_ip_version")
+            .oneOf("0", "4", "6")
+            .orMatching("\\+?0{0,17}[046]")
+            .byDefault("0")
+            .means("connects by IPv4 or IPv6 only; 0: by either");
+    public static final Key KEEP_ACTIVE_PARTITION = onByDefault("keep_active_partition_tie_breaker")
+            .means("in a tie, the partition that has the vote keeps it");
+    public static final Key SECOND_HOST = net("second_host").means("Quorate's own: address or name of a second qnetd");
+    public static final Key SECOND_PORT = port("second_port").means("Quorate's own: TCP port of the second qnetd");
+    public static final Key HANDOVER = onByDefault("handover")
+            .means(
+                    "Quorate's own: a vote counts only after the previous holder must have lost it; off: at once, as with corosync-qdevice");
+
+    public static final Key HEURISTICS_MODE = HEURISTICS
+            .text("mode")
+            .oneOf("on", "off", "sync")
+            .orMatching(SWITCH + "|sync")
+            .byDefault("off")
+            .means("on: runs the commands at each membership change and at intervals; sync: not at intervals");
+    public static final Key HEURISTICS_TIMEOUT_MS = HEURISTICS
+            .text("timeout")
+            .unit("ms")
+            .between(MIN_TIMEOUT_MS, MAX_TIMEOUT_MS)
+            .derivedText(
+                    "quorum.device.timeout / 2",
+                    others -> Long.toString(others.number(QuorumKeys.DEVICE_TIMEOUT_MS) / 2))
+            .means("commands that take longer count as failed");
+    public static final Key HEURISTICS_SYNC_TIMEOUT_MS = HEURISTICS
+            .text("sync_timeout")
+            .unit("ms")
+            .between(MIN_TIMEOUT_MS, MAX_TIMEOUT_MS)
+            .derivedText(
+                    "quorum.device.sync_timeout / 2",
+                    others -> Long.toString(others.number(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS) / 2))
+            .means("the timeout during a membership change");
+    public static final Key HEURISTICS_INTERVAL_MS = HEURISTICS
+            .text("interval")
+            .unit("ms")
+            .between(MIN_TIMEOUT_MS, 3_600_000)
+            .derivedText(
+                    "3 * quorum.device.timeout",
+                    others -> Long.toString(others.number(QuorumKeys.DEVICE_TIMEOUT_MS) * 3))
+            .means("time between two regular runs");
+
+    /** Stands for all keys that begin with {@link #EXEC_PREFIX} and have no further dot. */
+    public static final Key HEURISTICS_EXEC = HEURISTICS
+            .text("exec_NAME")
+            .means("a command line, under any NAME without a dot; the heuristics pass if all commands exit with 0");
+
+    private DeviceKeys() {}
+
+    /** Whether the key belongs to one of these two sections. */
+    public static boolean contains(Key key) {
+        return key.section().equals(NET) || key.section().equals(HEURISTICS);
+    }
+
+    /** Whether this key of the map is one of those that {@link #HEURISTICS_EXEC} stands for. */
+    public static boolean isExec(String path) {
+        return path.startsWith(EXEC_PREFIX) && path.indexOf('.', EXEC_PREFIX.length()) < 0;
+    }
+
+    private static Key net(String name) {
+        return NET.text(name).onReload(Reload.DEVICE_RESTART);
+    }
+
+    private static Key port(String name) {
+        return net(name).between(1, 65_535).byDefault(Integer.toString(DEFAULT_PORT));
+    }
+
+    private static Key onByDefault(String name) {
+        return net(name).oneOf("on", "off").orMatching(SWITCH).byDefault("on");
+    }
+
+    private static String connectTimeoutMs(KeyValues others) {
+        return Long.toString(
+                Math.clamp(others.number(QuorumKeys.DEVICE_TIMEOUT_MS) * 4 / 5, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS));
+    }
+}

@@ -1,0 +1,124 @@
+package org.quorate.config.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.key.EffectiveValue;
+import org.quorate.config.reading.ConfigurationReader;
+import org.quorate.config.reading.ConfigurationReload;
+import org.quorate.config.reading.ConfigurationResult;
+import org.quorate.config.reading.ReloadResult;
+import org.quorate.config.replay.RecordedHost;
+
+final class DeviceProblemsTest {
+    /** The text begins in line 31, inside the section net. */
+    private static String withDevice(String text) {
+        return Samples.edited(
+                "nodeid: 3",
+                "nodeid: 3\nquorum_votes: 1",
+                "corosync_votequorum",
+                "corosync_votequorum\ndevice {\nmodel: net\nnet {\nhost: 10.20.0.9\n" + text.replace('~', '\n')
+                        + "\n}\nvotes: 1\n}");
+    }
+
+    private static ConfigurationAudit audit(String content) {
+        return ConfigurationAudit.here(Samples.PATH, Samples.machineWith(content), Rehearsal.NONE);
+    }
+
+    private static ConfigurationResult.Accepted start(RecordedHost host) {
+        return (ConfigurationResult.Accepted) ConfigurationReader.read(Samples.PATH, host);
+    }
+
+    private static ConfigurationDiff diff(String before, String after) throws ConfigurationDiff.Unusable {
+        RecordedHost host = Samples.machineWith(before);
+        host.addFile(
+                "/new", after.replace("config_version: 4", "config_version: 5").getBytes(UTF_8));
+        return ConfigurationDiff.of(Samples.PATH, "/new", host, Rehearsal.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            algorithm: ffsplitt          | 31 | Write 'algorithm: ffsplit' if that is meant, or else one of these: ffsplit, lms, 2nodelms
+            algorithm: test              | 31 | net_test_algorithm_enabled
+            port: 99999                  | 31 | Write a whole number from 1 to 65535
+            handover: maybe              | 31 | Write one of these: on, off
+            tie_breaker: 0               | 31 | lowest, highest, or 1 to 4294967295
+            second_host: 10.20.0.9       | 31 | Name another server
+            second_host: 10.20.0.09      | 31 | octal
+            }~heuristics {~interval: 30s | 33 | a whole number of ms from 1000 to 3600000
+            }~timeout: 5~net {           | 32 | a whole number of ms from 10 to 36000000
+            """)
+    void aValueThatTheDeviceRefusesIsAnErrorThatStopsNoNode(String text, int line, String remedy) {
+        ConfigurationAudit audit = audit(withDevice(text));
+        assertThat(audit.problems())
+                .filteredOn(Problem::isError)
+                .singleElement()
+                .satisfies(problem -> {
+                    assertThat(problem.kind()).isEqualTo(Problem.Kind.DEVICE_ERROR);
+                    assertThat(problem.line()).isEqualTo(line);
+                    assertThat(problem.remedy()).contains(remedy);
+                });
+        assertThat(audit.hasErrors()).isTrue();
+        assertThat(audit.errors()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            host: 10.20.0.9 | host: 10.20.0.9~algoritm: lms        | Write algorithm, if that is meant
+            host: 10.20.0.9 | host: 10.20.0.9~}~heuristics {~mdoe: on | Write mode, if that is meant
+            model: net      | model: disk                          | Write 'model: net', unless another program provides the quorum device
+            }~votes: 1      | }                                    | Write 'votes: 1' in the section device
+            """)
+    void otherMistakesAreWarnings(String good, String bad, String remedy) {
+        ConfigurationAudit audit = audit(withDevice("").replace(good.replace('~', '\n'), bad.replace('~', '\n')));
+        assertThat(audit.hasErrors()).isFalse();
+        assertThat(audit.problems()).extracting(Problem::remedy).contains(remedy);
+    }
+
+    /** corosync 3.1.7 starts with these values, and corosync-cmapctl shows each as a string. */
+    @Test
+    void theEngineStartsAndReloadsWithAnyValueAndStoresItAsText() {
+        RecordedHost host = Samples.machineWith(withDevice("port: 99999\nalgorithm: ffsplitt"));
+        ConfigurationResult.Accepted running = start(host);
+        assertThat(running.map().get("quorum.device.net.port")).isEqualTo(CmapValue.string("99999"));
+
+        host.addFile(
+                Samples.PATH,
+                withDevice("handover: maybe~}~heuristics {~timeout: 5").getBytes(UTF_8));
+        ReloadResult.Ready reload = (ReloadResult.Ready)
+                ConfigurationReload.prepare(Samples.PATH, host, running.map(), running.configuration());
+        assertThat(reload.changed())
+                .containsEntry("quorum.device.net.handover", CmapValue.string("maybe"))
+                .containsEntry("quorum.device.heuristics.timeout", CmapValue.string("5"));
+        assertThat(reload.changed().keySet()).noneMatch(key -> key.startsWith(ConfigurationReload.PENDING));
+    }
+
+    @Test
+    void theValuesInEffectIncludeDefaultsAndEachCommand() {
+        assertThat(EffectiveValue.allOf(start(Samples.machineWith(withDevice("}~heuristics {~exec_ping: /bin/true")))
+                        .map()))
+                .extracting(value -> value.path() + '=' + value.text())
+                .contains(
+                        "quorum.device.net.port=5403",
+                        "quorum.device.net.connect_timeout=8000",
+                        "quorum.device.heuristics.exec_ping=/bin/true");
+    }
+
+    @Test
+    void aFileWithSuchAnErrorCanBeComparedWithItsCorrection() throws ConfigurationDiff.Unusable {
+        ConfigurationDiff corrected = diff(withDevice("port: 99999"), withDevice("port: 9999"));
+        assertThat(corrected.effect()).isEqualTo(Change.Effect.RESTART);
+        assertThat(corrected.warnings()).isEmpty();
+        assertThat(diff(withDevice("port: 99999"), "\n" + withDevice("port: 99999"))
+                        .warnings())
+                .isEmpty();
+        assertThat(diff(withDevice("port: 99999"), withDevice("port: 0")).warnings())
+                .singleElement()
+                .asString()
+                .contains("'0'");
+    }
+}

@@ -1,0 +1,107 @@
+package org.quorate.qdevice.device;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.AbstractMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.key.DeviceKeys;
+import org.quorate.config.key.Key;
+import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.Keys;
+import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.UnusableSetting;
+
+/** Ties the quorum device to the descriptions of its keys, and both to the real corosync-qdevice. */
+class DeviceSettingsTest {
+    private final Map<String, String> values = new HashMap<>(Map.of(
+            "totem.cluster_name",
+            "lab",
+            "nodelist.node.0.ring0_addr",
+            "010.0.0.1",
+            "quorum.device.model",
+            "net",
+            "quorum.device.votes",
+            "1",
+            "quorum.device.net.host",
+            "first",
+            "quorum.device.net.second_host",
+            "second"));
+
+    private static HeuristicsPlan heuristics(Map<String, String> values) throws UnusableSetting {
+        return HeuristicsPlan.read(
+                new MapValues(values), new DeviceSettings(values, AdvancedSettings.ofDevice()), (_, _) -> {});
+    }
+
+    private boolean starts() {
+        try {
+            heuristics(values);
+            return true;
+        } catch (UnusableSetting refused) {
+            return false;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/device-values.tsv", delimiter = '\t')
+    @CsvSource({
+        "quorum.device.net.handover, OFF, accepted",
+        "quorum.device.net.handover, maybe, refused",
+        "quorum.device.net.second_port, 0, refused",
+        "quorum.device.timeout, 9, refused"
+    })
+    void theDescriptionAndTheDeviceAcceptTheSameValues(String key, String value, String verdict) {
+        values.put(key, value);
+        assertThat(starts()).as("the device").isEqualTo(verdict.equals("accepted"));
+        assertThat(Objects.requireNonNull(Keys.find(key)).accepts(value))
+                .as("the description")
+                .isEqualTo(verdict.equals("accepted"));
+    }
+
+    @Test
+    void derivedDefaultsAreThoseOfTheDescriptions() throws UnusableSetting {
+        HeuristicsPlan plan = heuristics(values);
+        long connectMillis = new DeviceSettings(values, AdvancedSettings.ofDevice()).connectMillis;
+        assertThat(List.of(
+                        DeviceKeys.CONNECT_TIMEOUT_MS,
+                        DeviceKeys.HEURISTICS_TIMEOUT_MS,
+                        DeviceKeys.HEURISTICS_SYNC_TIMEOUT_MS,
+                        DeviceKeys.HEURISTICS_INTERVAL_MS))
+                .map(key -> Long.valueOf(KeyValues.defaults().text(key)))
+                .containsExactly(connectMillis, plan.timeoutMillis(), plan.syncTimeoutMillis(), plan.intervalMillis());
+    }
+
+    @Test
+    void everyKeyThatTheDeviceReadsIsDescribed() throws UnusableSetting {
+        Set<String> read = new TreeSet<>();
+        Map<String, String> watched = new AbstractMap<>() {
+            @Override
+            public Set<Entry<String, String>> entrySet() {
+                return values.entrySet();
+            }
+
+            @Override
+            public @Nullable String get(Object key) {
+                read.add(key.toString().replace(".0.", "."));
+                return values.get(key);
+            }
+        };
+        heuristics(watched);
+        ConfiguredNodes.read(new MapValues(watched), new DeviceSettings(watched, AdvancedSettings.ofDevice()));
+
+        assertThat(read)
+                .containsAll(DeviceKeys.NET.keys().stream().map(Key::path).toList());
+        assertThat(read)
+                .filteredOn(key -> !key.startsWith("runtime.") && Keys.find(key) == null)
+                .isEmpty();
+    }
+}
