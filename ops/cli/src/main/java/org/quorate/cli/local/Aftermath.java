@@ -40,6 +40,6 @@ final class Aftermath {
             now = Observation.of(playground);
         }
         // which of them is gone the command has said
-        now.since(before).stream().filter(line -> !line.endsWith(" is down")).forEach(System.out::println);
+        now.sinceWithoutStops(before).forEach(System.out::println);
     }
 }

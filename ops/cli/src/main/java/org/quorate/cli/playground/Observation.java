@@ -151,12 +151,21 @@ public record Observation(List<Row> rows) {
 
     /** What is different from an earlier observation, a line each. */
     public List<String> since(Observation before) {
+        return since(before, true);
+    }
+
+    /** As {@link #since}, but without the lines for nodes that have stopped. */
+    public List<String> sinceWithoutStops(Observation before) {
+        return since(before, false);
+    }
+
+    private List<String> since(Observation before, boolean includesStops) {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             Row now = rows.get(i);
             Row then = before.rows().get(i);
             String name = now.node().name();
-            if (!now.state().equals(then.state())) {
+            if (!now.state().equals(then.state()) && (includesStops || now.pid() != 0)) {
                 lines.add(name + " is " + now.state());
             }
             if (now.status() != null && !now.ring().equals(then.ring())) {
