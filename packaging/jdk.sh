@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Sourced by the scripts of the source tree: sets JAVA_HOME to a Java 25 or newer, or explains what to install and returns 1.
 # Looks at JAVA_HOME, at java on the PATH, then at /usr/lib/jvm, newest first.
 

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shell functions that install stand-ins for packages which the test machines cannot download. A stand-in has the name, the relations
 # and the paths of the real package. Its service sleeps, and is started and stopped by the package's scripts as the real one is.
 set -eu
@@ -18,6 +19,7 @@ build_stand_in() {
         mkdir -p "$root/lib/systemd/system"
         printf '[Service]\nExecStart=/bin/sleep infinity\n' >"$root/lib/systemd/system/$service.service"
         printf '#!/bin/sh\nsystemctl daemon-reload && systemctl start %s\n' "$service" >"$root/DEBIAN/postinst"
+        # shellcheck disable=SC2016 # for the written script
         printf '#!/bin/sh\n[ "$1" != remove ] || systemctl stop %s\n' "$service" >"$root/DEBIAN/prerm"
         chmod +x "$root"/DEBIAN/p*
     fi

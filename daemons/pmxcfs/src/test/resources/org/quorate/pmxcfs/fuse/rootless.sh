@@ -17,7 +17,7 @@ if [ "$(id -u)" = 0 ]; then
     case $(stat -c %a /dev/fuse) in
     *[67]) ;;
     *)
-        mknod -m 666 "$dir/device" c 10 229 && chmod 666 "$dir/device" && mount --bind "$dir/device" /dev/fuse ||
+        { mknod -m 666 "$dir/device" c 10 229 && chmod 666 "$dir/device" && mount --bind "$dir/device" /dev/fuse; } ||
             skip "/dev/fuse may be opened by root only, and no other can be made here"
         ;;
     esac
@@ -44,7 +44,7 @@ start() {
 }
 
 start "$@"
-# shellcheck disable=SC2086
+# shellcheck disable=SC2016,SC2086 # for the inner shell; $as holds several words
 $as sh -c '
 cd "$1/mnt" || exit 1
 echo content > f && cat f

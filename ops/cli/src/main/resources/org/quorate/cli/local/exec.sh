@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Runs a program in a mount name space where the libraries of corosync's clients find one node of a local cluster.
 # $1: the node's folder; the rest: the program. libqb takes sockets in a directory, in the place of names that the whole machine has, if
 # /etc/libqb/force-filesystem-sockets exists; Debian's looks in /tmp, its default is /var/run.
