@@ -39,17 +39,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <includes><include>**/version.properties</include></includes>
-        <filtering>true</filtering>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes><exclude>**/version.properties</exclude></excludes>
-      </resource>
-    </resources>
     <plugins>
       <!-- All jars side by side in target/dist/lib: the module path of the launcher. -->
       <plugin>

@@ -1,11 +1,13 @@
 package org.quorate.daemon;
 
+import org.quorate.host.ProductVersion;
+
 /** What the daemon says it is. */
 final class Version {
     /** The corosync it is compatible with. */
     static final String COROSYNC = "3.1.7";
 
-    static final String PRODUCT = "Quorate 0.1.0";
+    static final String PRODUCT = ProductVersion.withName();
     static final String FEATURES = "systemd";
 
     static final String TEXT = """

@@ -3,16 +3,11 @@ package org.quorate.cli;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
@@ -40,6 +35,7 @@ import org.quorate.cli.target.Target;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.host.ByteNames;
+import org.quorate.host.ProductVersion;
 import org.quorate.pmxcfs.Pmxcfs;
 import org.quorate.tools.corosync.Blackbox;
 import org.quorate.tools.corosync.CfgTool;
@@ -160,7 +156,7 @@ public final class Main implements Runnable, ToolCatalog {
                     tool(first, words.subList(1, words.size()));
                 case "keygen" -> new Keygen(new Target().toolEnvironment()).run(words.subList(1, words.size()));
                 case "version", "--version" -> {
-                    System.out.println("Quorate " + version());
+                    System.out.println(ProductVersion.withName());
                     yield ExitCode.OK;
                 }
                 default ->
@@ -260,18 +256,6 @@ public final class Main implements Runnable, ToolCatalog {
     private static int report(PrintStream err, CommandFailure failure) {
         err.println("quorate: " + failure.getMessage());
         return failure.exitCode();
-    }
-
-    private static String version() {
-        Properties properties = new Properties();
-        try (InputStream text = Main.class.getResourceAsStream("version.properties")) {
-            if (text != null) {
-                properties.load(new InputStreamReader(text, StandardCharsets.UTF_8));
-            }
-        } catch (IOException unreadable) {
-            // then it is not known
-        }
-        return properties.getProperty("version", "unknown");
     }
 
     @Override

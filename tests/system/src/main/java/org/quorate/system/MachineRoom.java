@@ -39,7 +39,11 @@ final class MachineRoom implements AutoCloseable {
             built = Path.of(
                     named != null
                             ? named
-                            : script("../../packaging/make", "../../ops/cli/target/dist/lib", "target/package")
+                            : script(
+                                            "../../packaging/make",
+                                            "--no-tarball",
+                                            "../../ops/cli/target/dist/lib",
+                                            "target/package")
                                     .lines()
                                     .findFirst()
                                     .orElseThrow());

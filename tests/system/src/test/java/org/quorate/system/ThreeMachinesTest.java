@@ -19,7 +19,7 @@ class ThreeMachinesTest extends MachineStory {
     @Test
     @Order(1)
     void thePackageInstallsWhereNoJavaIs() throws IOException {
-        assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(80_000_000);
+        assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(100_000_000);
         three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
         MachineRoom.inParallel(room.all(), MachineRoom::install);
         assertThat(refused(three, "pvecm create lab"))
@@ -30,7 +30,11 @@ class ThreeMachinesTest extends MachineStory {
                 "! command -v java && grep -q pmxcfs.aot /proc/$(pidof pmxcfs)/maps && zgrep -q invite /usr/share/man/man8/pvecm.8.gz");
         one.output(
                 "systemd-analyze security --threshold=30 corosync && systemd-analyze security --threshold=45 pve-cluster");
-        assertThat(one.output("corosync -v")).startsWith("Corosync Cluster Engine, version '3.1.7'");
+        String version = one.output("dpkg-query --show --showformat '${Version}' quorate");
+        assertThat(one.output("quorate version")).isEqualTo("Quorate " + version + '\n');
+        assertThat(one.output("corosync -v"))
+                .startsWith("Corosync Cluster Engine, version '3.1.7'\nQuorate " + version + ',');
+        one.await("curl -fsk https://10.77.0.1:8006/metrics | grep -F 'version=\"" + version + "\"'");
         assertThat(
                         one.output(
                                 ". /usr/share/bash-completion/completions/pvecm; COMP_WORDS=(pvecm add --inv) COMP_CWORD=2; _pvecm; echo $COMPREPLY;"

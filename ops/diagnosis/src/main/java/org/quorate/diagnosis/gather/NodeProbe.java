@@ -20,6 +20,7 @@ import org.quorate.diagnosis.fact.Tree;
 import org.quorate.diagnosis.fact.Unit;
 import org.quorate.diagnosis.gather.Sources.Asked;
 import org.quorate.diagnosis.history.LogReading;
+import org.quorate.host.ProductVersion;
 
 /** One pass over the sources of a node's facts. It has three stages, of which each starts the probes that need the results of the one before. */
 final class NodeProbe {
@@ -162,9 +163,7 @@ final class NodeProbe {
         return new NodeFacts(
                 third.ring().map(RingSource.Reading::localId).orElse(setup.listedId()),
                 site.nodeName(),
-                Optional.ofNullable(Gatherer.class.getModule().getDescriptor())
-                        .flatMap(module -> module.rawVersion())
-                        .orElse("unknown"),
+                ProductVersion.current(),
                 System.currentTimeMillis(),
                 setup.conf(),
                 third.ring()

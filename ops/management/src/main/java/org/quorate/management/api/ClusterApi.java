@@ -7,12 +7,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.ProductVersion;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
@@ -70,9 +70,7 @@ public final class ClusterApi {
     }
 
     private void addViews() {
-        String version = Optional.ofNullable(ClusterApi.class.getModule().getDescriptor())
-                .flatMap(module -> module.rawVersion())
-                .orElse("unknown");
+        String version = ProductVersion.current();
         view(
                 "/version",
                 (_, _) -> Map.of(
