@@ -6,6 +6,7 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +29,8 @@ final class Asking {
     /** For a virtual machine to start there, and its gathering. */
     private static final int LEAST_FOR_SSH_MS = 1500;
 
-    private static final class Tls {
-        static final ApiClient CLIENT = ApiClient.unverified();
-    }
+    /** Setting up TLS takes a new JVM half a second, so one thread does it, once, while the first connections are opened. */
+    private static final Future<ApiClient> CLIENT = Budget.begin("tls", ApiClient::unverified);
 
     private Asking() {}
 
@@ -82,13 +82,14 @@ final class Asking {
     }
 
     private static JsonNode byHttps(String address, Budget budget) throws IOException {
-        ApiClient.Response response = Tls.CLIENT.send(
-                address,
-                "GET",
-                FactsAnswer.PATH,
-                Map.of(),
-                Map.of(),
-                new ApiClient.Limits(budget.left(), budget.left(), Tool.MAX_OUTPUT_BYTES));
+        ApiClient.Response response = budget.await(CLIENT)
+                .send(
+                        address,
+                        "GET",
+                        FactsAnswer.PATH,
+                        Map.of(),
+                        Map.of(),
+                        new ApiClient.Limits(budget.left(), budget.left(), Tool.MAX_OUTPUT_BYTES));
         if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException("answered " + response.status() + ", so it is not Quorate's, or an older one");
         }
@@ -112,13 +113,8 @@ final class Asking {
                 "quorate doctor --facts"));
     }
 
-    /** Begins what takes a new process half a second. */
-    static void prepare() {
-        Future<ApiClient> _ = Budget.begin("tls", () -> Tls.CLIENT);
-    }
-
     /** Makes the first message of a handshake. */
     static void rehearse() throws IOException {
-        ApiClient.unverified().warmUp();
+        Budget.of(Duration.ofMinutes(5)).await(CLIENT).warmUp();
     }
 }

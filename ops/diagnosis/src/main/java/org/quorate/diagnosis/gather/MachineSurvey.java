@@ -83,7 +83,6 @@ public final class MachineSurvey implements Survey {
             if (!asked.containsKey(node.id())
                     && !isThisMachine(node)
                     && !node.addresses().isEmpty()) {
-                Asking.prepare();
                 asked.put(
                         node.id(),
                         Budget.begin(
