@@ -13,12 +13,13 @@ import org.quorate.host.ApiClient;
 import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
+import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Tickets;
-import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
 
 /** Between HTTP and the requests below {@code /api2/json}: who answers which, and the envelope of the answer (spec 70 §5). */
 final class ApiHandler implements HttpHandler {
+    private final Machine machine;
     private final Operator log;
     private final TicketKey key;
     private final Access access;
@@ -27,13 +28,14 @@ final class ApiHandler implements HttpHandler {
     private final ClusterApi api;
     private final Logins logins;
 
-    ApiHandler(Operator log, TicketKey key, Access access, Supplier<JsonNode> facts, Acts acts) {
+    ApiHandler(Machine machine, Operator log, TicketKey key, Access access, Supplier<JsonNode> facts, Acts acts) {
+        this.machine = machine;
         this.log = log;
         this.key = key;
         this.access = access;
         this.facts = facts;
         this.acts = acts;
-        this.api = new ClusterApi(LinuxMachine.INSTANCE, log);
+        this.api = new ClusterApi(machine, log);
         this.logins = new Logins(log, key);
     }
 
@@ -85,7 +87,7 @@ final class ApiHandler implements HttpHandler {
         key.requireAnsweringTree();
         if (!user.equals(ClusterApi.NOBODY)) {
             // a login outlasts the mount, and the bare directory would pass for a tree with nothing in it
-            LinuxMachine.INSTANCE.etcPve().requireMount();
+            machine.etcPve().requireMount();
         }
         return api.answer(user, method, path, parameters);
     }
@@ -96,7 +98,7 @@ final class ApiHandler implements HttpHandler {
         }
         if (!name.equals(Acts.MAINTENANCE)) {
             key.requireAnsweringTree();
-            LinuxMachine.INSTANCE.etcPve().requireMount();
+            machine.etcPve().requireMount();
         }
         return acts.answer(user + " from " + from, name, parameters);
     }

@@ -80,7 +80,7 @@ public final class ApiService {
         return new Listeners(
                 log,
                 nodes,
-                new ApiHandler(log, key, access, () -> FactsAnswer.of(gatherer), new Acts(own, log)),
+                new ApiHandler(LinuxMachine.INSTANCE, log, key, access, () -> FactsAnswer.of(gatherer), new Acts(own, log)),
                 new Pages(new Dashboard(new MachineSurvey(gatherer, true), access::mayLook, true), own));
     }
 
