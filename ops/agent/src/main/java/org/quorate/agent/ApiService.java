@@ -77,11 +77,10 @@ public final class ApiService {
         TicketKey key = new TicketKey(Certificates.TICKET_KEY);
         NodeAddresses nodes = new NodeAddresses(StandardPaths.COROSYNC_CONF);
         Access access = new Access(key, nodes, LOGIN_DEMAND);
-        return new Listeners(
-                log,
-                nodes,
-                new ApiHandler(LinuxMachine.INSTANCE, log, key, access, () -> FactsAnswer.of(gatherer), new Acts(own, log)),
-                new Pages(new Dashboard(new MachineSurvey(gatherer, true), access::mayLook, true), own));
+        ApiRoutes api = new ApiRoutes(
+                LinuxMachine.INSTANCE, log, key, access, () -> FactsAnswer.of(gatherer), new Acts(own, log));
+        Dashboard dashboard = new Dashboard(new MachineSurvey(gatherer, true), access::mayLook, true);
+        return new Listeners(log, nodes, Routes.withApi(api, dashboard, own));
     }
 
     private static void keepUp(Upkeep upkeep, Operator log) {

@@ -1,6 +1,5 @@
 package org.quorate.agent;
 
-import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.quorate.agent.http.Router;
 import org.quorate.base.IpAddress;
 import org.quorate.host.ApiClient;
 import org.quorate.management.Operator;
@@ -32,8 +32,7 @@ final class Listeners {
 
     private final Operator log;
     private final NodeAddresses nodes;
-    private final HttpHandler api;
-    private final HttpHandler pages;
+    private final Router router;
     private final NodeIdentity identity;
     private final SSLContext tls = SSLContext.getInstance("TLS");
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -41,12 +40,11 @@ final class Listeners {
     private final Set<IpAddress> refused = new HashSet<>();
     private String complaint = "";
 
-    Listeners(Operator log, NodeAddresses nodes, HttpHandler api, HttpHandler pages) throws GeneralSecurityException {
+    Listeners(Operator log, NodeAddresses nodes, Router router) throws GeneralSecurityException {
         ServerLimits.apply();
         this.log = log;
         this.nodes = nodes;
-        this.api = api;
-        this.pages = pages;
+        this.router = router;
         this.identity = new NodeIdentity(
                 () -> new Certificates(LinuxMachine.INSTANCE).served(LinuxMachine.INSTANCE.name()), log);
         tls.init(new KeyManager[] {identity}, new TrustManager[0], null);
@@ -116,8 +114,7 @@ final class Listeners {
         }
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(threads);
-        server.createContext(ApiClient.PREFIX + '/', api);
-        server.createContext("/", pages);
+        server.createContext("/", router);
         server.start();
         servers.put(address, server);
         refused.remove(address);

@@ -1,34 +1,32 @@
 package org.quorate.agent;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.util.List;
 import java.util.Objects;
+import org.quorate.agent.http.Responses;
+import org.quorate.agent.http.Route;
 
 /** Serves the description of this service's requests. */
-public final class OpenApiHandler implements HttpHandler {
-    public static final String PATH = "/openapi.json";
+final class OpenApiHandler {
+    static final String PATH = "/openapi.json";
 
-    @Override
-    public void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-            switch (exchange.getRequestMethod()) {
-                case "GET" -> {
-                    byte[] description = description();
-                    exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, description.length);
-                    exchange.getResponseBody().write(description);
-                }
-                case "HEAD" -> exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, -1);
-                default -> {
-                    exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-                    exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, -1);
-                }
-            }
-        }
+    private OpenApiHandler() {}
+
+    static List<Route> routes() {
+        return List.of(
+                Route.page(PATH, exchange -> send(exchange, HttpURLConnection.HTTP_OK, description())),
+                Route.fallback(Route.ANY_METHOD, PATH, exchange -> {
+                    Responses.allowOnlyReading(exchange);
+                    send(exchange, HttpURLConnection.HTTP_BAD_METHOD, new byte[0]);
+                }));
+    }
+
+    private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
+        Responses.forbidSniffing(exchange);
+        Responses.send(exchange, status, "application/json", body);
     }
 
     private static byte[] description() throws IOException {

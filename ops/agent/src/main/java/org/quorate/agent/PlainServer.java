@@ -11,10 +11,11 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.quorate.agent.dashboard.Dashboard;
+import org.quorate.agent.http.Responses;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.Survey;
 
-/** The {@link Pages} by plain HTTP: no logins, no acts. */
+/** The dashboard and the metrics by plain HTTP: no logins, no acts. */
 public final class PlainServer implements AutoCloseable {
     /** With any port, for a tunnel may have another. */
     private static final Pattern THIS_MACHINE =
@@ -28,7 +29,7 @@ public final class PlainServer implements AutoCloseable {
         ServerLimits.apply();
         server = HttpServer.create(address, 0);
         boolean isPrivate = address.getAddress().isLoopbackAddress();
-        HttpHandler pages = new Pages(new Dashboard(survey, _ -> true, false), own);
+        HttpHandler pages = Routes.withoutApi(new Dashboard(survey, _ -> true, false), own);
         server.createContext("/", exchange -> {
             if (isPrivate
                     && !THIS_MACHINE
@@ -46,7 +47,7 @@ public final class PlainServer implements AutoCloseable {
     /** Any web site can let a name of its own stand for 127.0.0.1, and would then read the cluster through its visitor's browser. */
     private static void refuseStranger(HttpExchange exchange) throws IOException {
         try (exchange) {
-            Dashboard.refuse(
+            Responses.line(
                     exchange,
                     HttpURLConnection.HTTP_FORBIDDEN,
                     "this server answers only to the names localhost and 127.0.0.1");

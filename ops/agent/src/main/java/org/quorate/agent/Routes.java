@@ -1,26 +1,31 @@
 package org.quorate.agent;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.quorate.agent.dashboard.Dashboard;
+import org.quorate.agent.http.Route;
+import org.quorate.agent.http.Router;
 import org.quorate.agent.metrics.MetricsHandler;
 import org.quorate.diagnosis.fact.NodeFacts;
 
-/** What both servers have: the dashboard, the metrics, and the description of the API. */
-final class Pages implements HttpHandler {
-    private final Dashboard dashboard;
-    private final Map<String, HttpHandler> others;
+/** Assembles the table of routes. The dashboard comes last, because its fallbacks match every path. */
+final class Routes {
+    private Routes() {}
 
-    Pages(Dashboard dashboard, Supplier<NodeFacts> own) {
-        this.dashboard = dashboard;
-        this.others = Map.of(MetricsHandler.PATH, new MetricsHandler(own), OpenApiHandler.PATH, new OpenApiHandler());
+    /** Returns the router of port 8006. */
+    static Router withApi(ApiRoutes api, Dashboard dashboard, Supplier<NodeFacts> own) {
+        return new Router(
+                Stream.concat(api.routes().stream(), pages(dashboard, own)).toList());
     }
 
-    @Override
-    public void handle(HttpExchange exchange) throws IOException {
-        others.getOrDefault(exchange.getRequestURI().getPath(), dashboard).handle(exchange);
+    /** Returns the router of the {@link PlainServer}, which has only the metrics, the description of the API and the dashboard. */
+    static Router withoutApi(Dashboard dashboard, Supplier<NodeFacts> own) {
+        return new Router(pages(dashboard, own).toList());
+    }
+
+    private static Stream<Route> pages(Dashboard dashboard, Supplier<NodeFacts> own) {
+        return Stream.of(new MetricsHandler(own).routes(), OpenApiHandler.routes(), dashboard.routes())
+                .flatMap(List::stream);
     }
 }

@@ -129,5 +129,4 @@ final class FakeExchange extends HttpExchange {
     public HttpPrincipal getPrincipal() {
         throw new UnsupportedOperationException();
     }
-
 }

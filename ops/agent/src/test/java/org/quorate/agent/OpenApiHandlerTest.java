@@ -14,14 +14,13 @@ import java.net.Proxy;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.acts.Acts;
+import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.FactsJson;
@@ -47,7 +46,7 @@ class OpenApiHandlerTest {
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                     0,
                     OpenApiHandler.PATH,
-                    new OpenApiHandler());
+                    new Router(OpenApiHandler.routes()));
             server.start();
             try (InputStream body = URI.create(
                             "http://localhost:" + server.getAddress().getPort() + OpenApiHandler.PATH)
@@ -76,13 +75,6 @@ class OpenApiHandlerTest {
                     }
                 }));
         return operations;
-    }
-
-    @Test
-    void itHasTheRequestsThatAreAnswered() {
-        Set<String> answered = new HashSet<>(requests.keySet());
-        answered.add("POST /access/ticket");
-        assertThat(operations().keySet()).containsExactlyInAnyOrderElementsOf(answered);
     }
 
     @Test

@@ -2,7 +2,6 @@ package org.quorate.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.acts.Acts;
 import org.quorate.agent.dashboard.Dashboard;
+import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.host.ApiClient;
 import org.quorate.management.host.Machine;
@@ -54,7 +54,7 @@ class RoutesTest {
     private final Path mountSign;
     private final Path loginDemand;
     private final TicketKey key;
-    private final HttpHandler server;
+    private final Router server;
 
     RoutesTest(@TempDir Path root) throws Exception {
         this.root = root;
@@ -74,9 +74,14 @@ class RoutesTest {
                 },
                 access::mayLook,
                 true);
-        HttpHandler api = new ApiHandler(machine(), log::add, key, access, () -> ApiJson.object().put("some", "facts"), new Acts(() -> facts, log::add));
-        HttpHandler pages = new Pages(dashboard, () -> facts);
-        server = exchange -> (exchange.getRequestURI().getPath().startsWith(API + '/') ? api : pages).handle(exchange);
+        ApiRoutes api = new ApiRoutes(
+                machine(),
+                log::add,
+                key,
+                access,
+                () -> ApiJson.object().put("some", "facts"),
+                new Acts(() -> facts, log::add));
+        server = Routes.withApi(api, dashboard, () -> facts);
     }
 
     private Path below(Path absolute) {
@@ -116,14 +121,13 @@ class RoutesTest {
 
     private FakeExchange send(Caller caller, FakeExchange exchange) throws IOException {
         Tickets tickets = key.tickets();
-        String ticket =
-                switch (caller) {
-                    case ANONYMOUS -> "";
-                    case FORGED -> tickets.issue(INVITED).replace(INVITED, Tickets.ROOT);
-                    case EXPIRED_INVITATION -> tickets.issue(Invitation.userOf("gone"));
-                    case INVITED -> tickets.issue(INVITED);
-                    case NO_CSRF, ROOT -> tickets.issue(Tickets.ROOT);
-                };
+        String ticket = switch (caller) {
+            case ANONYMOUS -> "";
+            case FORGED -> tickets.issue(INVITED).replace(INVITED, Tickets.ROOT);
+            case EXPIRED_INVITATION -> tickets.issue(Invitation.userOf("gone"));
+            case INVITED -> tickets.issue(INVITED);
+            case NO_CSRF, ROOT -> tickets.issue(Tickets.ROOT);
+        };
         if (caller != Caller.ANONYMOUS) {
             exchange.getRequestHeaders().set("Cookie", ApiClient.COOKIE + '=' + ticket);
         }
@@ -131,7 +135,9 @@ class RoutesTest {
             exchange.getRequestHeaders().set(ApiClient.CSRF_HEADER, tickets.csrfToken(ticket));
         }
         server.handle(exchange);
-        assertThat(exchange.isComplete()).as("%s is complete", exchange.getRequestURI()).isTrue();
+        assertThat(exchange.isComplete())
+                .as("%s is complete", exchange.getRequestURI())
+                .isTrue();
         return exchange;
     }
 
@@ -162,17 +168,27 @@ class RoutesTest {
         assertThat(lines).containsExactlyElementsOf(Files.readAllLines(file));
     }
 
-    /** Returns the API's requests from its description, with {@code x} for each parameter in a path. */
-    private List<String> describedRequests() throws IOException {
-        List<String> requests = new ArrayList<>();
+    @Test
+    void theDescriptionHasEveryRouteButTheFilesOfTheDashboard() throws IOException {
+        List<String> described = new ArrayList<>();
         ApiJson.MAPPER
                 .readTree(send(Caller.ANONYMOUS, "GET /openapi.json").responseText())
                 .path("paths")
-                .forEachEntry((path, methods) -> methods.forEachEntry((method, _) ->
-                        requests.add(method.toUpperCase(Locale.ROOT) + ' ' + path.replaceAll("\\{\\w+}", "x"))));
+                .forEachEntry((path, methods) -> methods.forEachEntry(
+                        (method, _) -> described.add(method.toUpperCase(Locale.ROOT) + ' ' + path)));
+        assertThat(server.requests())
+                .doesNotHaveDuplicates()
+                .contains("GET /", "GET /dashboard.js", "HEAD /metrics")
+                .filteredOn(request -> !request.matches("HEAD .*|GET /(\\w+\\.(html|css|svg|js))?"))
+                .containsExactlyInAnyOrderElementsOf(described);
+    }
+
+    /** Returns the requests of the API, with {@code x} for each named segment. */
+    private List<String> apiRequests() {
         // A failed login takes 3 s and needs PAM, so the tests on machines try that.
-        return requests.stream()
+        return server.requests().stream()
                 .filter(request -> request.contains(API) && !request.endsWith("/access/ticket"))
+                .map(request -> request.replaceAll("\\{\\w+}", "x"))
                 .sorted()
                 .toList();
     }
@@ -180,7 +196,7 @@ class RoutesTest {
     /** Each request has an undefined parameter, so 400 means that the caller was admitted, and nothing is carried out. */
     @Test
     void whoMayMakeWhichRequest() throws IOException {
-        List<String> requests = new ArrayList<>(describedRequests());
+        List<String> requests = new ArrayList<>(apiRequests());
         Stream.of(
                         "GET /",
                         "GET /version/",
@@ -220,7 +236,11 @@ class RoutesTest {
 
     @Test
     void responsesOfTheApi() throws IOException {
-        record(Caller.ANONYMOUS, "GET " + API + "/version", "GET " + API + "/none", "POST " + API + "/quorate/acts/link");
+        record(
+                Caller.ANONYMOUS,
+                "GET " + API + "/version",
+                "GET " + API + "/none",
+                "POST " + API + "/quorate/acts/link");
         record(Caller.FORGED, "GET " + API + "/version");
         record(Caller.NO_CSRF, "POST " + API + "/cluster/config");
         record(Caller.INVITED, "GET " + API + "/version", "GET " + API + "/cluster/config/apiversion/?_dc=1");
@@ -243,7 +263,9 @@ class RoutesTest {
         }
         Files.writeString(loginDemand, "");
         for (String from : List.of("127.0.0.1", "192.0.2.1", STRANGER)) {
-            record("facts from " + from, send(Caller.ANONYMOUS, new FakeExchange("GET " + API + "/quorate/facts", "", from)));
+            record(
+                    "facts from " + from,
+                    send(Caller.ANONYMOUS, new FakeExchange("GET " + API + "/quorate/facts", "", from)));
         }
         assertTranscript("api.txt");
     }
@@ -277,7 +299,8 @@ class RoutesTest {
         Files.delete(mountSign);
         String form = "username=root@pam&password=" + key.tickets().issue(Tickets.ROOT);
         FakeExchange login = send(Caller.FORGED, new FakeExchange("POST " + API + "/access/ticket", form, STRANGER));
-        String ticket = ApiJson.MAPPER.readTree(login.responseText()).at("/data/ticket").asText();
+        String ticket =
+                ApiJson.MAPPER.readTree(login.responseText()).at("/data/ticket").asText();
         assertThat(key.tickets().user(ticket)).contains(Tickets.ROOT);
         assertThat(log).containsExactly("successful auth for user 'root@pam' from " + STRANGER);
     }

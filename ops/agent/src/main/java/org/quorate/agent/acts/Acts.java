@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -64,6 +65,15 @@ public final class Acts {
         return taken::close;
     }
 
+    public SortedSet<String> names() {
+        return new TreeSet<>(acts.keySet());
+    }
+
+    /** Returns the error for a name that is not among the {@link #names}. */
+    public Refusal unknown() {
+        return new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "there is no such act; there are " + Words.all(names()));
+    }
+
     /** Each request, such as {@code POST /quorate/acts/link}, with its parameters. */
     public Map<String, Signature> requests() {
         Map<String, Signature> requests = new TreeMap<>();
@@ -79,9 +89,7 @@ public final class Acts {
     public JsonNode answer(String who, String name, Map<String, String> parameters) throws IOException {
         Act act = acts.get(name);
         if (act == null) {
-            throw new Refusal(
-                    Refusal.Kind.UNKNOWN_REQUEST,
-                    "there is no such act; there are " + Words.all(new TreeSet<>(acts.keySet())));
+            throw unknown();
         }
         Given given = signature(act).check(parameters);
         if (!given.has("seal")) {

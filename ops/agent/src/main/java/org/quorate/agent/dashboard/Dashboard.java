@@ -2,7 +2,6 @@ package org.quorate.agent.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
@@ -10,14 +9,18 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
+import org.quorate.agent.http.Responses;
+import org.quorate.agent.http.Route;
 import org.quorate.diagnosis.gather.Survey;
 
 /** Serves the page, its files, and at {@code /events} the stream that keeps it up to date. */
-public final class Dashboard implements HttpHandler {
+public final class Dashboard {
     /** A stream ends by itself, and the page opens another. The server's limit for an answer must be longer. */
     public static final Duration STREAM = Duration.ofMinutes(2);
 
@@ -59,39 +62,51 @@ public final class Dashboard implements HttpHandler {
         this.offersActs = offersActs;
     }
 
-    @Override
-    public void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            Headers headers = exchange.getResponseHeaders();
-            headers.set("Content-Security-Policy", POLICY);
-            headers.set("Cache-Control", "no-store");
-            headers.set("X-Content-Type-Options", "nosniff");
-            headers.set("Referrer-Policy", "no-referrer");
-            String path = exchange.getRequestURI().getPath();
-            String name = path.equals("/") ? "index.html" : path.substring(1);
-            if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
-                headers.set("Allow", "GET, HEAD");
-                refuse(exchange, HttpURLConnection.HTTP_BAD_METHOD, "this can only be read");
-            } else if (name.equals("events")) {
-                admit(exchange);
-            } else if (TYPES.containsKey(name)) {
-                try (InputStream file = Objects.requireNonNull(Dashboard.class.getResourceAsStream(name), name)) {
-                    send(exchange, HttpURLConnection.HTTP_OK, TYPES.get(name), file.readAllBytes());
-                }
-            } else {
-                refuse(exchange, HttpURLConnection.HTTP_NOT_FOUND, "there is no such page; the dashboard is at /");
+    /** The last route matches every request. */
+    public List<Route> routes() {
+        List<Route> routes = new ArrayList<>();
+        routes.add(Route.page("/", file("index.html")));
+        new TreeSet<>(TYPES.keySet()).forEach(name -> routes.add(Route.page('/' + name, file(name))));
+        routes.add(Route.page("/events", withPolicy(this::admit)));
+        routes.add(Route.fallback(
+                Route.READ,
+                "/*",
+                withPolicy(exchange -> Responses.line(
+                        exchange, HttpURLConnection.HTTP_NOT_FOUND, "there is no such page; the dashboard is at /"))));
+        routes.add(Route.fallback(Route.ANY_METHOD, "/*", withPolicy(exchange -> {
+            Responses.allowOnlyReading(exchange);
+            Responses.line(exchange, HttpURLConnection.HTTP_BAD_METHOD, "this can only be read");
+        })));
+        return routes;
+    }
+
+    private static HttpHandler file(String name) {
+        String type = Objects.requireNonNull(TYPES.get(name), name);
+        return withPolicy(exchange -> {
+            try (InputStream file = Objects.requireNonNull(Dashboard.class.getResourceAsStream(name), name)) {
+                Responses.send(exchange, HttpURLConnection.HTTP_OK, type, file.readAllBytes());
             }
-        }
+        });
+    }
+
+    private static HttpHandler withPolicy(HttpHandler handler) {
+        return exchange -> {
+            exchange.getResponseHeaders().set("Content-Security-Policy", POLICY);
+            exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
+            Responses.forbidCachingAndSniffing(exchange);
+            handler.handle(exchange);
+        };
     }
 
     private void admit(HttpExchange exchange) throws IOException {
         exchange.getResponseHeaders().set("Quorate-Acts", offersActs ? "yes" : "no");
         if (!audience.includes(exchange)) {
-            refuse(exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this node shows the cluster only after a login");
+            Responses.line(
+                    exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this node shows the cluster only after a login");
         } else if (exchange.getRequestMethod().equals("HEAD")) {
-            send(exchange, HttpURLConnection.HTTP_OK, "text/event-stream", new byte[0]);
+            Responses.send(exchange, HttpURLConnection.HTTP_OK, "text/event-stream", new byte[0]);
         } else if (!seats.tryAcquire()) {
-            refuse(
+            Responses.line(
                     exchange,
                     HttpURLConnection.HTTP_UNAVAILABLE,
                     "this node has " + MOST_VIEWERS + " viewers, and takes no more");
@@ -121,20 +136,6 @@ public final class Dashboard implements HttpHandler {
             out.write(edition.json());
             out.write("\n\n".getBytes(UTF_8));
             out.flush();
-        }
-    }
-
-    /** Answers with a line of text. */
-    public static void refuse(HttpExchange exchange, int status, String why) throws IOException {
-        send(exchange, status, "text/plain; charset=utf-8", (why + '\n').getBytes(UTF_8));
-    }
-
-    private static void send(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
-        boolean isHead = exchange.getRequestMethod().equals("HEAD");
-        exchange.getResponseHeaders().set("Content-Type", type);
-        exchange.sendResponseHeaders(status, isHead ? -1 : body.length);
-        if (!isHead) {
-            exchange.getResponseBody().write(body);
         }
     }
 }

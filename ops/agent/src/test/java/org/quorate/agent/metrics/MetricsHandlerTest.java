@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.Event;
 import org.quorate.diagnosis.fact.NodeFacts;
 
@@ -37,7 +38,7 @@ class MetricsHandlerTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 0,
                 MetricsHandler.PATH,
-                new MetricsHandler(facts));
+                new Router(new MetricsHandler(facts).routes()));
         server.start();
         try {
             HttpURLConnection request = (HttpURLConnection)

@@ -2,14 +2,12 @@ package org.quorate.management.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.host.ProductVersion;
@@ -52,11 +50,11 @@ public final class ClusterApi {
         Object to(Given given, String user) throws IOException;
     }
 
-    private record Route(Pattern request, Audience audience, Signature signature, Reply reply) {}
+    private record Route(String method, PathTemplate path, Audience audience, Signature signature, Reply reply) {}
 
     private final Machine machine;
     private final EtcPve etcPve;
-    private final List<Route> routes = new ArrayList<>();
+    private final Map<String, Route> routes = new TreeMap<>();
     private final Map<String, Signature> requests = new TreeMap<>();
     private final ClusterViews views;
 
@@ -195,8 +193,8 @@ public final class ClusterApi {
 
     private void route(String request, Audience audience, Signature signature, Reply reply) {
         requests.put(request, signature);
-        routes.add(new Route(
-                Pattern.compile(request.replaceAll("\\{(\\w+)}", "(?<$1>[^/]+)") + "/?"), audience, signature, reply));
+        String[] parts = request.split(" ");
+        routes.put(request, new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), audience, signature, reply));
     }
 
     /** Each request, such as {@code GET /nodes/{node}/tasks/{upid}/log}, with its parameters. */
@@ -205,22 +203,44 @@ public final class ClusterApi {
     }
 
     /**
-     * The data of the answer.
+     * Returns the data of the answer to a request that came by ssh. The agent's router matches the same paths itself.
      *
      * @param user as proven to the caller
      */
     public JsonNode answer(String user, String method, String path, Map<String, String> parameters) throws IOException {
-        for (Route route : routes) {
-            Matcher request = route.request.matcher(method + ' ' + path);
-            if (request.matches()) {
-                admit(user, route.audience);
+        for (Route route : routes.values()) {
+            Optional<Map<String, String>> segments = route.path.match(path);
+            if (route.method.equals(method) && segments.isPresent()) {
                 Map<String, String> all = new HashMap<>(parameters);
-                route.request.namedGroups().keySet().forEach(name -> all.put(name, request.group(name)));
-                return ApiJson.MAPPER.valueToTree(route.reply.to(route.signature.check(all), user));
+                all.putAll(segments.get());
+                return invoke(user, route, all);
             }
         }
+        throw unknown(user, method, path);
+    }
+
+    /**
+     * Returns the data of the answer to one of the {@link #requests}.
+     *
+     * @param parameters with the named segments of the path
+     */
+    public JsonNode invoke(String user, String request, Map<String, String> parameters) throws IOException {
+        return invoke(user, Objects.requireNonNull(routes.get(request), request), parameters);
+    }
+
+    private JsonNode invoke(String user, Route route, Map<String, String> parameters) throws IOException {
+        admit(user, route.audience);
+        return ApiJson.MAPPER.valueToTree(route.reply.to(route.signature.check(parameters), user));
+    }
+
+    /**
+     * Returns the error for a request that does not exist.
+     *
+     * @throws Refusal if the user has no valid login
+     */
+    public Refusal unknown(String user, String method, String path) throws IOException {
         admit(user, Audience.INVITED);
-        throw new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "Method '" + method + ' ' + path + "' not implemented");
+        return new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "Method '" + method + ' ' + path + "' not implemented");
     }
 
     private void admit(String user, Audience audience) throws IOException {

@@ -1,0 +1,42 @@
+package org.quorate.agent.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Passes each request to the first route of its table that matches the method and the path. */
+public final class Router implements HttpHandler {
+    private final List<Route> table;
+
+    public Router(List<Route> table) {
+        this.table = List.copyOf(table);
+    }
+
+    /** Lists the requests that are served, such as {@code GET /api2/json/nodes/{node}/tasks/{upid}/log}. Fallbacks are left out. */
+    public List<String> requests() {
+        return table.stream()
+                .filter(route -> !route.isFallback())
+                .flatMap(route -> route.methods().stream().map(method -> method + ' ' + route.path()))
+                .toList();
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String path = exchange.getRequestURI().getPath();
+            for (Route route : table) {
+                Optional<Map<String, String>> segments =
+                        route.allows(exchange.getRequestMethod()) ? route.path().match(path) : Optional.empty();
+                if (segments.isPresent()) {
+                    route.handler().handle(exchange, segments.get());
+                    return;
+                }
+            }
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, -1);
+        }
+    }
+}
