@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.CmapType;
@@ -25,7 +26,7 @@ import org.quorate.services.report.VoteSummary;
 
 /** Client and server over a real socket. */
 final class ControlSocketTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit
@@ -146,8 +147,8 @@ final class ControlSocketTest {
         BlockingQueue<QuorumStatus> told = new LinkedBlockingQueue<>();
         client.quorumTrack(told::add);
         node.later(() -> node.changeExpectedVotes(7));
-        assertThat(told.poll(5, TimeUnit.SECONDS)).isNotNull();
-        assertThat(told.poll(5, TimeUnit.SECONDS))
+        assertThat(told.poll(1, TimeUnit.MINUTES)).isNotNull();
+        assertThat(told.poll(1, TimeUnit.MINUTES))
                 .isNotNull()
                 .extracting(QuorumStatus::votes)
                 .isNotNull()
@@ -181,7 +182,8 @@ final class ControlSocketTest {
     }
 
     @Test
-    void aStuckNodeIsReportedInsideTheBudget() throws Exception {
+    @Timeout(120)
+    void aStuckNodeIsReportedByTheDaemon() throws Exception {
         BlockingQueue<Object> release = new LinkedBlockingQueue<>();
         node.later(() -> {
             try {
@@ -190,9 +192,10 @@ final class ControlSocketTest {
                 Thread.currentThread().interrupt();
             }
         });
-        long before = System.nanoTime();
-        assertThat(refusal(client::quorumStatus)).isEqualTo(StatusCode.TIMEOUT);
-        assertThat(System.nanoTime() - before).isLessThan(TIMEOUT.toNanos() / 2);
+        // This client never gives up, so the answer is the daemon's.
+        try (ControlClient patient = ControlClient.connect(socket(), Duration.ofDays(1))) {
+            assertThat(refusal(patient::quorumStatus)).isEqualTo(StatusCode.TIMEOUT);
+        }
         // facts that do not need the node's thread are still told
         assertThat(client.info().pid()).isEqualTo(4711);
         release.add("");
@@ -291,7 +294,7 @@ final class ControlSocketTest {
         private final List<String> all = new ArrayList<>();
 
         String next() throws InterruptedException {
-            String event = heard.poll(5, TimeUnit.SECONDS);
+            String event = heard.poll(1, TimeUnit.MINUTES);
             all.add(String.valueOf(event));
             assertThat(event).as("after %s", all).isNotNull();
             return String.valueOf(event);

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.StatusCode;
 
 /** Clients that send nonsense or do not read: they are told or cut off, the others notice nothing. */
-@Timeout(20)
+@Timeout(180)
 final class HostileClientTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit

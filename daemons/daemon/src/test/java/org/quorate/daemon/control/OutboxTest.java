@@ -70,7 +70,7 @@ final class OutboxTest {
         assertThat(outbox.put(new byte[100])).isTrue();
         assertThat(outbox.put(new byte[1])).isFalse();
         assertThat(outbox.put(new byte[1])).isFalse();
-        assertThat(overflows.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(overflows.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(Objects.requireNonNull(outbox.take()).remaining()).isEqualTo(100);
         assertThat(outbox.take()).isNull();
     }

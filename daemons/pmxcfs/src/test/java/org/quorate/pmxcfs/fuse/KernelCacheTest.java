@@ -214,7 +214,9 @@ class KernelCacheTest {
     void aChangeWaitsForWhoHasJustOpenedTheFile() throws Exception {
         String old = "x".repeat(100);
         int inTime = 0;
-        for (int i = 0; i < 40; i++) {
+        // The guarantee holds for 20 ms. A busy machine misses that often, and those tries prove nothing.
+        for (int i = 0; inTime < 20; i++) {
+            assertThat(i).as("tries").isLessThan(5000);
             String name = "f" + i;
             put(name, old);
             long start = System.nanoTime();
@@ -231,7 +233,6 @@ class KernelCacheTest {
             change.join();
             assertThat(path(name)).hasContent("short");
         }
-        assertThat(inTime).isPositive();
     }
 
     @Test

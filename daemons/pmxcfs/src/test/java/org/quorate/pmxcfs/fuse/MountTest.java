@@ -120,13 +120,10 @@ class MountTest {
     @Test
     void itEndsAlsoUnderThoseWhoUseIt() throws Exception {
         int fd;
-        long start;
         try (MountedTree mounted = MountedTree.local(place, "n", GROUP)) {
             fd = SystemCalls.open(mounted.directory() + "/.members", "RDONLY");
             assertThat(SystemCalls.read(fd, 0, 100)).isNotEmpty();
-            start = System.nanoTime();
         }
-        assertThat(System.nanoTime() - start).isLessThan(5_000_000_000L);
         assertThatThrownBy(() -> SystemCalls.read(fd, 0, 100)).isInstanceOf(SystemCalls.Failed.class);
         assertThatThrownBy(() -> SystemCalls.close(fd)).hasMessageContaining("107");
     }

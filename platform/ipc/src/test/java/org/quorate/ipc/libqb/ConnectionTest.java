@@ -40,7 +40,7 @@ class ConnectionTest {
     }
 
     static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("in time").isLessThan(deadline);
             LockSupport.parkNanos(100_000);
@@ -92,7 +92,7 @@ class ConnectionTest {
             }
             byte[] event = new byte[BUFFER];
             for (int i = 0; i < events; i++) {
-                int length = client.nextEvent(event, 5000);
+                int length = client.nextEvent(event, 60_000);
                 assertThat(Arrays.copyOf(event, Math.max(0, length)))
                         .isEqualTo(EchoService.message(EchoService.EVENT, 1200, i));
             }
@@ -132,21 +132,28 @@ class ConnectionTest {
                 IpcClient client = connect(settings(kind))) {
             int sent = 0;
             int read = 0;
-            int heldBack = 0;
             byte[] event = new byte[BUFFER];
-            while (heldBack < 5) {
-                long end = System.nanoTime() + ServerThread.LIMITS.patienceNanos() / 4;
-                while (System.nanoTime() < end) {
+            server.stopClock();
+            for (int round = 0; round < 5; round++) {
+                while ((sent - read) * 8000L < ServerThread.LIMITS.holdBackBytes()) {
                     byte[] request = EchoService.message(EchoService.EVENT, 8000, sent);
-                    sent += client.send(request, request.length, IpcClient.MULTICAST) == 0 ? 1 : 0;
+                    await(() -> client.send(request, request.length, IpcClient.MULTICAST) == 0);
+                    sent++;
                 }
-                heldBack++;
+                // The server has a turn before each try, so only holding the client back can end this.
+                for (int refusals = 0; refusals < 20; ) {
+                    server.advance(0);
+                    byte[] request = EchoService.message(EchoService.EVENT, 8000, sent);
+                    boolean isSent = client.send(request, request.length, IpcClient.MULTICAST) == 0;
+                    sent += isSent ? 1 : 0;
+                    refusals = isSent ? 0 : refusals + 1;
+                }
                 assertThat((sent - read) * 8000L)
                         .as("bytes on the way")
                         .isBetween(
                                 ServerThread.LIMITS.holdBackBytes(), ServerThread.LIMITS.maxSilentBytes() + 2 * BUFFER);
                 for (; read < sent; read++) {
-                    int length = client.nextEvent(event, 5000);
+                    int length = client.nextEvent(event, 60_000);
                     assertThat(Arrays.copyOf(event, Math.max(0, length)))
                             .isEqualTo(EchoService.message(EchoService.EVENT, 8000, read));
                 }
@@ -159,8 +166,8 @@ class ConnectionTest {
 
     private static long lag(ServerThread server, long laterNanos) {
         long[] lag = new long[1];
-        server.onLoop(ipc -> ipc.tellLag(System.nanoTime() + laterNanos, (waitingBytes, silentNanos) -> {
-            assertThat(silentNanos).isBetween(laterNanos, laterNanos + ServerThread.LIMITS.patienceNanos());
+        server.onLoop(ipc -> ipc.tellLag(server.nowNanos() + laterNanos, (waitingBytes, silentNanos) -> {
+            assertThat(silentNanos).isEqualTo(laterNanos);
             lag[0] += waitingBytes;
         }));
         return lag[0];
@@ -171,6 +178,7 @@ class ConnectionTest {
         IpcSettings settings = settings(TransportKind.SHM);
         try (ServerThread server = new ServerThread(settings, service);
                 IpcClient client = connect(settings)) {
+            server.stopClock();
             assertThat(lag(server, 0)).isZero();
             fill(client, 3 * BUFFER);
             await(() -> lag(server, 0) > BUFFER / 2);
@@ -201,13 +209,13 @@ class ConnectionTest {
         try (ServerThread server = new ServerThread(settings(kind), service);
                 IpcClient silent = connect(settings(kind));
                 IpcClient slow = connect(settings(kind))) {
+            server.stopClock();
             fill(silent, 2 * BUFFER);
             fill(slow, (int) ServerThread.LIMITS.maxSilentBytes() + 6 * BUFFER);
             byte[] event = new byte[BUFFER];
-            long end = System.nanoTime() + 3 * ServerThread.LIMITS.patienceNanos();
-            while (System.nanoTime() < end) {
-                assertThat(slow.nextEvent(event, 1000)).isEqualTo(8000);
-                LockSupport.parkNanos(ServerThread.LIMITS.patienceNanos() / 4);
+            for (int quarter = 0; quarter < 12; quarter++) {
+                assertThat(slow.nextEvent(event, 60_000)).isEqualTo(8000);
+                server.advance(ServerThread.LIMITS.patienceNanos() / 4);
             }
             assertThat(service.disconnects).hasValue(0);
             assertThat(server.lines()).isEmpty();
@@ -220,9 +228,9 @@ class ConnectionTest {
         try (ServerThread server = new ServerThread(settings(kind), service);
                 IpcClient greedy = connect(settings(kind));
                 IpcClient modest = connect(settings(kind))) {
+            server.stopClock();
             fill(modest, 2 * BUFFER);
             byte[] request = EchoService.message(EchoService.EVENT, 60_000, 1);
-            // faster than patience would end it
             await(() -> {
                 int _ = greedy.send(request, request.length, IpcClient.ORDINARY);
                 return service.disconnects.get() > 0;
@@ -250,6 +258,7 @@ class ConnectionTest {
     void requestWaitsWhenTheServiceStoppedBeforeItsClientsCouldKnow(TransportKind kind) throws Exception {
         try (ServerThread server = new ServerThread(settings(kind), service);
                 IpcClient client = connect(settings(kind))) {
+            server.stopClock();
             byte[] silent = EchoService.message(EchoService.SILENT, 32, 0);
             for (int round = 0; round < ROUNDS; round++) {
                 int before = service.requests.get();
@@ -272,6 +281,7 @@ class ConnectionTest {
     void flowControlHoldsBackMulticastsOnlyOrEverything(TransportKind kind) throws Exception {
         try (ServerThread server = new ServerThread(settings(kind), service);
                 IpcClient client = connect(settings(kind))) {
+            server.stopClock();
             byte[] silent = EchoService.message(EchoService.SILENT, 32, 0);
             setRate(server, RequestRate.OFF_MULTICAST);
             assertThat(client.send(silent, 32, IpcClient.MULTICAST)).isEqualTo(-Errno.EAGAIN);
@@ -292,6 +302,7 @@ class ConnectionTest {
         try (ServerThread server = new ServerThread(settings, service);
                 IpcClient sender = connect(settings);
                 IpcClient tool = connect(settings)) {
+            server.stopClock();
             byte[] silent = EchoService.message(EchoService.SILENT, 32, 0);
             byte[] urgent = EchoService.message(EchoService.URGENT, 32, 1);
             byte[] answer = new byte[BUFFER];
@@ -379,7 +390,7 @@ class ConnectionTest {
         try (IpcClient client = connect(settings(kind))) {
             server.close();
             byte[] buffer = new byte[BUFFER];
-            assertThat(client.nextEvent(buffer, 5000)).isEqualTo(-Errno.ENOTCONN);
+            assertThat(client.nextEvent(buffer, 60_000)).isEqualTo(-Errno.ENOTCONN);
             assertThat(client.call(EchoService.message(1, 20, 1), 20, buffer)).isEqualTo(-Errno.ENOTCONN);
             assertThat(filesOf(directory)).isZero();
         }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
@@ -30,6 +31,7 @@ final class ServerThread implements AutoCloseable {
     private final EventMemory eventMemory = new EventMemory(EVENT_MEMORY_BYTES);
     private final Thread thread;
     private volatile boolean stop;
+    private volatile LongSupplier clock = System::nanoTime;
 
     ServerThread(IpcSettings settings, IpcService service) throws PosixException {
         epoll.add(wake.fd(), Epoll.IN, 0);
@@ -78,7 +80,7 @@ final class ServerThread implements AutoCloseable {
     private void turn(IpcServer listening, EpollReadiness readiness) throws PosixException {
         long left = listening.nextDeadlineNanos() == Long.MAX_VALUE
                 ? -1
-                : Math.max(0, listening.nextDeadlineNanos() - System.nanoTime());
+                : Math.max(0, listening.nextDeadlineNanos() - nowNanos());
         int ready = epoll.await(left);
         for (int i = 0; i < ready; i++) {
             long data = epoll.data(i);
@@ -93,7 +95,26 @@ final class ServerThread implements AutoCloseable {
             task.run();
             task = tasks.poll();
         }
-        listening.flush(System.nanoTime());
+        listening.flush(nowNanos());
+    }
+
+    long nowNanos() {
+        return clock.getAsLong();
+    }
+
+    /** From now on the server's time passes only by {@link #advance}, so a slow test cannot run into one of its timeouts. */
+    void stopClock() {
+        advance(0);
+    }
+
+    /** Lets the server see what clients have done so far, and then lets its time pass. */
+    void advance(long nanos) {
+        onLoop(ipc -> {
+            long now = nowNanos();
+            ipc.flush(now);
+            clock = () -> now + nanos;
+            ipc.flush(now + nanos);
+        });
     }
 
     /** Runs on the loop's thread and waits for the end. */

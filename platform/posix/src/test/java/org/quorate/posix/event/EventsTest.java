@@ -15,7 +15,7 @@ import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
 class EventsTest {
-    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     @Test
     void anEventFdWakesTheWaiterFromAnotherThread() throws Exception {
@@ -59,13 +59,14 @@ class EventsTest {
     @Test
     void theTimeoutIsFinerThanAMillisecondAndNeverEarly() throws Exception {
         try (Epoll epoll = new Epoll(1)) {
-            long best = Long.MAX_VALUE;
-            for (int i = 0; i < 20; i++) {
+            // A busy machine can make any wait late, but no wait that is rounded up to a millisecond can end before it.
+            long shortest = Long.MAX_VALUE;
+            for (int i = 0; i < 20_000 && shortest >= 1_000_000; i++) {
                 long start = System.nanoTime();
                 assertThat(epoll.await(200_000)).isZero();
-                best = Math.min(best, System.nanoTime() - start);
+                shortest = Math.min(shortest, System.nanoTime() - start);
             }
-            assertThat(best).isBetween(200_000L, 900_000L);
+            assertThat(shortest).isBetween(200_000L, 999_999L);
         }
     }
 

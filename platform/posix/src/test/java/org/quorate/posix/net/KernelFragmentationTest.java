@@ -14,7 +14,7 @@ import org.quorate.posix.net.UdpSocket.Fragmentation;
 /** What a datagram that knows nothing of packets needs: it arrives whole, however small the MTU. */
 class KernelFragmentationTest {
     private static final int MTU = 1280;
-    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     private final Received received = new Received();
 

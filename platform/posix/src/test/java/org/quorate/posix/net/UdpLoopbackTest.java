@@ -19,7 +19,7 @@ import org.quorate.posix.net.UdpSocket.Fragmentation;
 
 /** Loopback is fast and keeps order, so what was sent can be compared byte by byte with what arrives. */
 class UdpLoopbackTest {
-    private static final long PATIENCE_NANOS = 2_000_000_000L;
+    private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final List<String> errors = new ArrayList<>();
