@@ -6,18 +6,22 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The rarer days of a cluster. */
-@Tag("soak")
 class ClusterLifeTest extends MachineStory {
     private static final String PASSWORD = "--data-urlencode 'password=" + BootedMachine.PASSWORD + "'";
 
-    @Test
+    @Step(from = "installed", to = "oneNode")
     @Order(1)
-    void aJoinThatIsEndedAtAnyStepIsTakenBack() {
-        MachineRoom.inParallel(room.all(), MachineRoom::install);
+    void aClusterIsCreatedAsTheGuiWould() {
         task(one, "/cluster/config -d clustername=lab");
+        assertOneCluster(one);
+    }
+
+    @Step(from = "oneNode", to = "oneNode")
+    @Order(2)
+    @Tag("soak")
+    void aJoinThatIsEndedAtAnyStepIsTakenBack() {
         for (String step : List.of(
                 "Login succeeded",
                 "Request addition",
@@ -35,8 +39,8 @@ class ClusterLifeTest extends MachineStory {
         one.network().setMtu(1, 1500);
     }
 
-    @Test
-    @Order(2)
+    @Step(from = "oneNode", to = "threeNodes")
+    @Order(3)
     void twoJoinAtOnceAndOneThatIsKilledAsAMemberIsFinished() {
         MachineRoom.inParallel(
                 List.of(two, three),
@@ -48,23 +52,33 @@ class ClusterLifeTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
-    @Test
-    @Order(3)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(4)
     void linksAndAddressesChangeUnderOneRing() {
         String ring = "corosync-quorumtool -s | grep 'Ring ID'";
         String before = one.output(ring);
         one.output("pvecm address remove 1");
         assertThat(refused(one, "pvecm address remove 0")).contains("the only one");
-        assertThat(refused(one, "pvecm address change 0 pvhp2=10.77.0.22"))
-                .contains("pvhp1 does not reach pvhp2", "taken away again");
         two.output("ip address add 10.77.0.22/24 dev eth0");
         one.output("pvecm address change 0 pvhp2=10.77.0.22 && corosync-cfgtool -n | grep 10.77.0.22");
         one.output("pvecm address add 1 pvhp1=10.77.1.1 pvhp2=10.77.1.2 pvhp3=10.77.1.3");
         assertThat(one.output(ring)).isEqualTo(before);
     }
 
-    @Test
-    @Order(4)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(5)
+    @Tag("soak")
+    void anAddressThatCannotBeReachedIsRolledBack() {
+        String ring = "corosync-quorumtool -s | grep 'Ring ID'";
+        String before = one.output(ring);
+        assertThat(refused(one, "pvecm address change 0 pvhp2=10.77.0.23"))
+                .contains("pvhp1 does not reach pvhp2", "taken away again");
+        assertThat(one.output(ring)).isEqualTo(before);
+        assertOneCluster(one, two, three);
+    }
+
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(6)
     void aNodeGetsAnotherNameWithItsGuests() {
         two.output("echo 'name: web' >/etc/pve/qemu-server/100.conf");
         assertThat(refused(two, "pvecm rename second")).contains("/etc/hosts");
@@ -76,17 +90,18 @@ class ClusterLifeTest extends MachineStory {
                 .doesNotContain("pvhp2");
     }
 
-    @Test
-    @Order(5)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(7)
     void anEmptyKeyOfTheAuthorityIsNamedAndMadeAnew() {
+        String names = one + "," + two.output("hostname").strip();
         assertThat(one.output(": >/etc/pve/priv/pve-root-ca.key; pvecm updatecerts 2>&1"))
                 .contains("pve-root-ca.key is empty or damaged");
-        two.output(
-                "pvecm updatecerts && openssl verify -CAfile /etc/pve/pve-root-ca.pem /etc/pve/nodes/{pvhp1,second}/pve-ssl.pem");
+        two.output("pvecm updatecerts && openssl verify -CAfile /etc/pve/pve-root-ca.pem /etc/pve/nodes/{" + names
+                + "}/pve-ssl.pem");
     }
 
-    @Test
-    @Order(6)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(8)
     void aMachineInstalledAnewTakesItsOldPlace() throws IOException {
         String oldKey = three.output("echo 'name: mail' >/etc/pve/lxc/200.conf; cut -d' ' -f2 /root/.ssh/id_rsa.pub")
                 .strip();
@@ -104,10 +119,10 @@ class ClusterLifeTest extends MachineStory {
         assertThat(one.output("cat /etc/pve/priv/authorized_keys")).doesNotContain(oldKey);
     }
 
-    @Test
-    @Order(7)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(9)
     void aNodeLeavesAndJoinsBySshWithDebiansCorosyncOnEitherSide() {
-        three.output("rm /etc/pve/lxc/200.conf; pvecm leave --yes");
+        three.output("rm -f /etc/pve/lxc/200.conf; pvecm leave --yes");
         assertOneCluster(one, two);
         for (BootedMachine machine : List.of(one, three)) {
             machine.output(
@@ -120,12 +135,13 @@ class ClusterLifeTest extends MachineStory {
                 + BootedMachine.PASSWORD + "' >/root/say; chmod +x /root/say;"
                 + "SSH_ASKPASS=/root/say SSH_ASKPASS_REQUIRE=force pvecm add 10.77.0.1 --use_ssh" + links(three));
         assertOneCluster(one, two, three);
-        two.output("rm /etc/pve/qemu-server/100.conf; pvecm leave --yes; " + add(two));
+        two.output("rm -f /etc/pve/qemu-server/100.conf; pvecm leave --yes; " + add(two));
         assertOneCluster(one, two, three);
     }
 
-    @Test
-    @Order(8)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(10)
+    @Tag("soak")
     void servicesComeBackAfterACrashAndBeforeTheirAddresses() {
         two.output("systemctl kill -s KILL corosync pve-cluster");
         assertOneCluster(one, two, three);
@@ -135,41 +151,7 @@ class ClusterLifeTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
-    @Test
-    @Order(9)
-    void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() {
-        three.pullThePlug();
-        one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
-        // that service would give the lock back
-        refused(one, "systemctl stop quorate-api; " + signalled("pvecm delnode pvhp3", "Killing", "KILL"));
-        assertThat(one.output("test -d /etc/pve/priv/lock/file-corosync_conf && pvecm delnode pvhp3 2>&1"))
-                .doesNotContain("trying to acquire");
-        assertOneCluster(one, two);
-    }
-
-    @Test
-    @Order(10)
-    void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
-        one.output("systemctl start quorate-api");
-        three.powerOn();
-        three.awaitBoot();
-        three.output("pvecm leave --yes; systemctl stop quorate-api");
-        refused(three, signalled(add(three), "link 1 to pvhp1", "KILL"));
-        three.pullThePlug();
-        one.output("grep pvhp3 /etc/pve/corosync.conf && while grep -q pvhp3 /etc/pve/corosync.conf; do sleep 2; done");
-        three.powerOn();
-        three.awaitBoot();
-        three.await("! test -e /var/lib/pve-cluster/join.json");
-        task(
-                three,
-                "/cluster/config/join -d hostname=10.77.0.1 " + PASSWORD + " -d fingerprint="
-                        + one.output(
-                                        "openssl x509 -noout -sha256 -fingerprint -in /etc/pve/local/pve-ssl.pem | cut -d= -f2")
-                                .strip());
-        assertOneCluster(one, two, three);
-    }
-
-    @Test
+    @Step(from = "threeNodes", to = "threeNodes")
     @Order(11)
     void thePackageIsInstalledAgainWhileAnotherNodeWrites() {
         for (int number = 1; number <= 3; number++) {
@@ -183,6 +165,43 @@ class ClusterLifeTest extends MachineStory {
                     .await(
                             "test -s /etc/pve/count && seq $(tail -n 1 /etc/pve/count) | cmp - /etc/pve/count && rm /etc/pve/count");
         }
+    }
+
+    @Step(from = "threeNodes", to = "twoNodes")
+    @Order(12)
+    void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() throws IOException {
+        three.pullThePlug();
+        one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
+        // that service would give the lock back
+        refused(one, "systemctl stop quorate-api; " + signalled("pvecm delnode pvhp3", "Killing", "KILL"));
+        assertThat(one.output("test -d /etc/pve/priv/lock/file-corosync_conf && pvecm delnode pvhp3 2>&1"))
+                .doesNotContain("trying to acquire");
+        assertOneCluster(one, two);
+        one.output("systemctl start quorate-api");
+        three.powerOn();
+        three.awaitBoot();
+        three.output("pvecm leave --yes");
+    }
+
+    @Step(from = "twoNodes", to = "threeNodes")
+    @Order(13)
+    @Tag("soak")
+    void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
+        three.await("test -e /etc/pve/local/pve-ssl.pem");
+        three.output("systemctl stop quorate-api");
+        refused(three, signalled(add(three), "link 1 to pvhp1", "KILL"));
+        three.pullThePlug();
+        one.output("grep pvhp3 /etc/pve/corosync.conf && while grep -q pvhp3 /etc/pve/corosync.conf; do sleep 2; done");
+        three.powerOn();
+        three.awaitBoot();
+        three.await("! test -e /var/lib/pve-cluster/join.json");
+        task(
+                three,
+                "/cluster/config/join -d hostname=10.77.0.1 " + PASSWORD + " -d fingerprint="
+                        + one.output(
+                                        "openssl x509 -noout -sha256 -fingerprint -in /etc/pve/local/pve-ssl.pem | cut -d= -f2")
+                                .strip());
+        assertOneCluster(one, two, three);
     }
 
     /** Asks the machine's own port 8006, and waits for the task. */

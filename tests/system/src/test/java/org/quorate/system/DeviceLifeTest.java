@@ -6,28 +6,35 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The rarer days of two nodes with a quorum device. The third machine is the server. */
 @Tag("soak")
 class DeviceLifeTest extends MachineStory {
-    private static final String BOTH_VOTE = "pvecm status | grep -c A,V,NMW | grep -qx 2";
-
-    @Test
-    @Order(1)
-    void theOriginalsWayWorksWithDebiansServer() {
+    void twoNodesAndDebiansServer() {
         MachineRoom.inParallel(List.of(one, two), MachineRoom::install);
-        one.output("pvecm create lab" + links(one));
+        one.output("pvecm create testcluster" + links(one));
         two.output(add(two));
         three.output("apt-get install -y corosync-qnetd; mkdir -p /root/.ssh; echo '"
                 + one.output("cat /root/.ssh/id_rsa.pub") + "' >/root/.ssh/authorized_keys");
-        assertThat(one.output("ssh-keyscan 10.77.0.3 >>/root/.ssh/known_hosts; pvecm qdevice setup 10.77.0.3"))
+        one.output("ssh-keyscan 10.77.0.3 >>/root/.ssh/known_hosts");
+    }
+
+    void twoNodesWithDebiansDevice() {
+        twoNodesAndDebiansServer();
+        one.output("pvecm qdevice setup 10.77.0.3");
+        one.await(BOTH_VOTE);
+    }
+
+    @Step(from = "twoNodesAndDebiansServer", to = "twoNodesWithDebiansDevice")
+    @Order(1)
+    void theOriginalsWayWorksWithDebiansServer() {
+        assertThat(one.output("pvecm qdevice setup 10.77.0.3"))
                 .contains("\nINFO: sign and export cluster cert\n", "daemon on node 'pvhp2'...");
-        one.output(BOTH_VOTE);
+        one.await(BOTH_VOTE);
         assertThat(refused(one, "pvecm qdevice setup 10.77.0.3")).contains("QDevice already configured!");
     }
 
-    @Test
+    @Step(from = "twoNodesWithDebiansDevice", to = "twoNodesWithADevice")
     @Order(2)
     void thePackageTakesTheServerOverAndTheDeviceFollowsItsEngine() {
         MachineRoom.install(three);
@@ -40,21 +47,20 @@ class DeviceLifeTest extends MachineStory {
         }
     }
 
-    @Test
+    @Step(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
     @Order(3)
     void itIsRemoved() {
-
         assertThat(two.output("pvecm qdevice remove")).endsWith("\nRemoved Qdevice.\n");
         assertOneCluster(one, two);
         one.await("! test -e /etc/corosync/qdevice && ! systemctl is-active corosync-qdevice");
     }
 
-    @Test
+    @Step(from = "twoNodesAndAServer", to = "twoNodesWithADevice")
     @Order(4)
     void aNodeThatIsOffGetsItsPartLater() throws IOException {
         two.pullThePlug();
         one.await("ls -l /etc/pve/local | grep ^lr-");
-        String setup = "pvecm qdevice setup --invite " + three.output("quorate qnetd invite lab");
+        String setup = "pvecm qdevice setup --invite " + three.output("quorate qnetd invite testcluster");
         assertThat(refused(one, setup)).contains("pvecm expected 1");
         assertThat(one.output("pvecm expected 1 && " + setup)).contains("'pvhp2' is offline");
         one.output("touch /etc/pve/word && ! test -e /etc/pve/priv/lock/file-corosync_conf");
@@ -63,11 +69,12 @@ class DeviceLifeTest extends MachineStory {
         two.await(BOTH_VOTE);
     }
 
-    @Test
+    @Step(from = "twoNodesWithADevice", to = "twoNodesWithADevice")
     @Order(5)
     void aSecondServerStandsIn() throws IOException {
         three.output("corosync-qnetd -p 5404 -S lock_file=/run/second.pid,local_socket_file=/run/second.sock");
-        one.output("pvecm qdevice setup --second --invite " + three.output("quorate qnetd invite lab --port 5404"));
+        one.output("pvecm qdevice setup --second --invite "
+                + three.output("quorate qnetd invite testcluster --port 5404"));
         three.output("systemctl stop corosync-qnetd");
         two.await("pvecm qdevice status | grep -m 1 Needed | grep No");
         assertGoesOnWithout(two, one);
@@ -76,7 +83,7 @@ class DeviceLifeTest extends MachineStory {
         one.await(BOTH_VOTE);
     }
 
-    @Test
+    @Step(from = "twoNodesWithADevice")
     @Order(6)
     void theLastNodeGetsRidOfItsPartnerAndItsServers() {
         three.pullThePlug();

@@ -1,54 +1,77 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Tests that follow each other on three machines with systemd. After one has failed, the rest is skipped. */
+/**
+ * Tests that follow each other on three machines with systemd. A {@link Step} goes on with the machines of the step before it if that has
+ * passed and left the state that it needs. Otherwise it gets new machines in that state, so that a failure does not hide the following
+ * steps, and each step can run alone.
+ */
+@Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@SuppressWarnings("NullAway.Init") // set before all tests
+@SuppressWarnings("NullAway.Init") // The fields are set before each step.
 abstract class MachineStory extends InteropTest {
+    static final String BOTH_VOTE = "pvecm status | grep -c A,V,NMW | grep -qx 2";
+
     MachineRoom room;
     BootedMachine one;
     BootedMachine two;
     BootedMachine three;
-    private boolean hasFailed;
+    private String state = Step.SPENT;
     private long beganNanos;
 
     @RegisterExtension
     final AfterTestExecutionCallback afterStep = context -> {
-        hasFailed |= context.getExecutionException().isPresent();
+        boolean hasFailed = context.getExecutionException().isPresent();
+        state = hasFailed ? Step.SPENT : step(context.getRequiredTestMethod()).to();
         note(context.getDisplayName() + ' '
                 + Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds() + " s" + (hasFailed ? ", failed" : ""));
     };
 
     @BeforeAll
-    void boot() throws IOException {
+    static void requireContainers() {
         requireMount();
         requireProgram("systemd-nspawn");
         requireProgram("debootstrap");
-        room = new MachineRoom(3);
-        one = room.machine(1);
-        two = room.machine(2);
-        three = room.machine(3);
+    }
+
+    private static Step step(Method test) {
+        return Objects.requireNonNull(test.getAnnotation(Step.class), () -> test + " lacks @Step");
     }
 
     @BeforeEach
-    void goOnIfAllIsWell() {
-        assumeTrue(!hasFailed, "an earlier step has failed");
+    void provideMachines(TestInfo test) throws IOException {
         beganNanos = System.nanoTime();
+        String needed = step(test.getTestMethod().orElseThrow()).from();
+        Method builder = ReflectionSupport.findMethod(getClass(), needed)
+                .orElseThrow(() -> new IllegalStateException("no method builds the state " + needed));
+        if (!needed.equals(state)) {
+            state = Step.SPENT;
+            switchOff();
+            room = new MachineRoom(3);
+            one = room.machine(1);
+            two = room.machine(2);
+            three = room.machine(3);
+            ReflectionSupport.invokeMethod(builder, this);
+        }
     }
 
     @AfterAll
@@ -56,6 +79,44 @@ abstract class MachineStory extends InteropTest {
         if (room != null) {
             room.close();
         }
+    }
+
+    /** The machines have Debian and nothing else. */
+    void bare() {}
+
+    void installed() {
+        MachineRoom.inParallel(room.all(), MachineRoom::install);
+    }
+
+    /** The first machine is a cluster, as in the manual. */
+    void oneNode() {
+        installed();
+        one.output("pvecm create testcluster" + links(one) + ",priority=20");
+        assertOneCluster(one);
+    }
+
+    void twoNodes() {
+        oneNode();
+        two.output(add(two));
+        assertOneCluster(one, two);
+    }
+
+    void threeNodes() {
+        twoNodes();
+        three.output(add(three));
+        assertOneCluster(one, two, three);
+    }
+
+    /** The third machine runs the server of a quorum device, which the cluster does not use. */
+    void twoNodesAndAServer() {
+        twoNodes();
+        three.output("systemctl enable --now corosync-qnetd");
+    }
+
+    void twoNodesWithADevice() {
+        twoNodesAndAServer();
+        one.output("pvecm qdevice setup --invite " + three.output("quorate qnetd invite testcluster"));
+        one.await(BOTH_VOTE);
     }
 
     static String links(BootedMachine machine) {
@@ -97,7 +158,7 @@ abstract class MachineStory extends InteropTest {
 
     /** Of two nodes with a quorum device: the survivor never loses its quorum, answers all the time, and writes. */
     static void assertGoesOnWithout(BootedMachine survivor, BootedMachine victim) {
-        survivor.await("pvecm status | grep -c A,V,NMW | grep -qx 2");
+        survivor.await(BOTH_VOTE);
         String losses = "journalctl -u corosync | grep -c non-primary; true";
         String before = survivor.output(losses);
         long start = System.nanoTime();

@@ -14,12 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every program of the package works on a CPU that is much older than the one that recorded its AOT cache. The first machine runs each JVM
  * under {@code qemu-x86_64 -cpu kvm64}, in a ring with the second, which runs the package on the real CPU.
  */
+@Tag("machines")
 class OldCpuTest extends InteropTest {
     private static final String JAVA = "/usr/lib/quorate/runtime/bin/java";
     private static final Pattern MAIN_CLASS = Pattern.compile("org\\.quorate[\\w.]+/org\\.quorate[\\w.]+");

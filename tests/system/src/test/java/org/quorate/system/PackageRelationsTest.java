@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
 
 /** What apt and dpkg do with the package: the first machine is a Proxmox VE node made of stand-ins, the others have plain Debian. */
 class PackageRelationsTest extends MachineStory {
@@ -24,23 +22,22 @@ class PackageRelationsTest extends MachineStory {
     private static final String SERVICES =
             "systemctl show -p Id,ActiveState,InvocationID corosync corosync-qdevice pve-cluster pve-ha-lrm pveproxy";
 
-    @BeforeAll
-    void provideStandIns() throws IOException {
+    void standInsForProxmox() throws IOException {
         Files.copy(
                 Path.of("src/test/resources/packaging/stand-ins.sh"),
                 room.media().resolve("stand-ins.sh"));
+        one.output(STAND_INS + "install_proxmox");
     }
 
-    @Test
+    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(1)
     void dpkgRefusesOnProxmoxWhateverBuildOfCorosyncItHas() {
-        one.output(STAND_INS + "install_proxmox");
         for (String line : List.of(APT, APT_GET, DPKG)) {
             assertThat(refusedWithoutAChange(line)).contains("conflicting packages - not installing quorate");
         }
     }
 
-    @Test
+    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(2)
     void aptRefusesOnProxmoxBeforeItInstallsADependency() {
         one.output("dpkg --remove libnss3-tools");
@@ -53,7 +50,7 @@ class PackageRelationsTest extends MachineStory {
     }
 
     /** dpkg stops corosync for a moment here, which is why the preinst cannot be the only guard. */
-    @Test
+    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(3)
     void thePreinstRefusesWhenDpkgIsForced() {
         String before = one.output(PACKAGES + " | cut -d ' ' -f 1,2,5");
@@ -65,7 +62,7 @@ class PackageRelationsTest extends MachineStory {
         assertThat(one.output(SERVICES)).doesNotContainPattern("ActiveState=(?!active)");
     }
 
-    @Test
+    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(4)
     void itReplacesDebiansCorosyncAndAnEarlierRelease() {
         MachineRoom.inParallel(List.of(two, three), machine -> {

@@ -6,14 +6,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** A running cluster of Debian's corosync and Pacemaker moves to the package and back, one machine after the other. */
 @Tag("soak")
 class PackageSwapTest extends MachineStory {
-    @Test
-    @Order(1)
-    void debiansClusterRuns() {
+    void debiansCluster() {
         String nodes = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> "node {\nname: pvhp%1$d\nnodeid: %1$d\nring0_addr: 10.77.0.%1$d\n}\n".formatted(id))
                 .collect(Collectors.joining());
@@ -30,8 +27,13 @@ class PackageSwapTest extends MachineStory {
         awaitAll();
     }
 
-    @Test
-    @Order(2)
+    void clusterOnThePackage() {
+        debiansCluster();
+        itMovesToThePackage();
+    }
+
+    @Step(from = "debiansCluster", to = "clusterOnThePackage")
+    @Order(1)
     void itMovesToThePackage() {
         onEach(
                 "apt-get install -y /media/quorate.deb && corosync -v | grep Quorate && ! systemctl is-active pve-cluster");
@@ -40,14 +42,14 @@ class PackageSwapTest extends MachineStory {
         awaitAll();
     }
 
-    @Test
-    @Order(3)
+    @Step(from = "clusterOnThePackage", to = "clusterOnThePackage")
+    @Order(2)
     void thePackageIsInstalledOverItself() {
         onEach("dpkg -i /media/quorate.deb");
     }
 
-    @Test
-    @Order(4)
+    @Step(from = "clusterOnThePackage")
+    @Order(3)
     void itMovesBack() {
         onEach(
                 "apt-get install -y -o Dpkg::Options::=--force-confold corosync && dpkg --purge quorate && ! corosync -v | grep Quorate && systemctl is-enabled corosync");

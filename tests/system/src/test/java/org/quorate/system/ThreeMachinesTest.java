@@ -10,13 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
 
 /** From three bare machines to a cluster, and what its first days bring. */
 class ThreeMachinesTest extends MachineStory {
     private static final String CLASSIC = "PVECM_CLASSIC=1 ";
 
-    @Test
+    @Step(from = "bare", to = "installed")
     @Order(1)
     void thePackageInstallsWhereNoJavaIs() throws IOException {
         assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(100_000_000);
@@ -43,7 +42,7 @@ class ThreeMachinesTest extends MachineStory {
         assertThat(refused(one, "setpriv --reuid nobody pvecm status")).isEqualTo("please run as root\n");
     }
 
-    @Test
+    @Step(from = "installed", to = "installed")
     @Order(2)
     void aMachineAloneAnswersAsRecorded() throws IOException {
         // its service has the machine's lock while it makes the first keys, and a command says so if it has to wait
@@ -53,7 +52,7 @@ class ThreeMachinesTest extends MachineStory {
                 .allSatisfy(command -> command.replay(room, ""));
     }
 
-    @Test
+    @Step(from = "installed", to = "twoNodes")
     @Order(3)
     void theOriginalsWayIsAsRecorded() throws IOException {
         List<RecordedCommand> create = RecordedCommand.of("live-create.txt");
@@ -92,7 +91,7 @@ class ThreeMachinesTest extends MachineStory {
         assertOneCluster(one, two);
     }
 
-    @Test
+    @Step(from = "twoNodes", to = "oneNode")
     @Order(4)
     void aRemovedNodeKeepsNoKeysIsToldWhyAndIsCleanedByOneCommand() {
         two.output(
@@ -107,7 +106,7 @@ class ThreeMachinesTest extends MachineStory {
                 .isEqualTo("/etc/corosync:\n\n/etc/pve/nodes:\npvhp2\n");
     }
 
-    @Test
+    @Step(from = "oneNode", to = "oneNode")
     @Order(5)
     void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
         assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "not root's password");
@@ -150,7 +149,7 @@ class ThreeMachinesTest extends MachineStory {
                         .contains("backup old"));
     }
 
-    @Test
+    @Step(from = "oneNode", to = "threeNodes")
     @Order(6)
     void twoJoinAndTheFirstNeverLosesItsQuorum() throws IOException {
         String losses = "journalctl -u corosync | grep -c non-primary; true";
@@ -167,9 +166,10 @@ class ThreeMachinesTest extends MachineStory {
         assertInTheManual(one.output("pvecm status"));
     }
 
-    @Test
+    @Step(from = "threeNodes", to = "threeNodes")
     @Order(7)
     void theKeyIsForNobodyWithoutALogin() throws IOException {
+        three.output("echo 'name: mail' >/etc/pve/lxc/200.conf");
         String curl = "curl -s --cacert /etc/pve/pve-root-ca.pem https://10.77.0.1:8006/api2/json";
         JsonNode login = new ObjectMapper()
                 .readTree(two.output(curl + "/access/ticket -d username=root@pam --data-urlencode 'password="
@@ -215,7 +215,7 @@ class ThreeMachinesTest extends MachineStory {
                 .containsExactly("10.77.0.1", "10.77.1.1", "127.0.0.1");
     }
 
-    @Test
+    @Step(from = "threeNodes", to = "threeNodes")
     @Order(8)
     void rootIsNotLockedOutWithoutTheFileSystem() {
         three.output("systemctl stop pve-cluster");
@@ -229,8 +229,8 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     /** The daemon's own watcher sends the notice, or ExecStopPost= if systemd has killed the watcher, too. */
-    @Test
-    @Order(8)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(9)
     void aCrashIsAnnouncedAndSystemdRestartsTheDaemon() {
         for (String kill : List.of("kill -9 $(pidof corosync)", "systemctl kill -s KILL corosync")) {
             assertOneCluster(one, two, three);
@@ -248,8 +248,8 @@ class ThreeMachinesTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
-    @Test
-    @Order(9)
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(10)
     void theLastOneWritesWhenItIsToldAndTheOthersComeBackByThemselves() throws IOException {
         two.pullThePlug();
         three.pullThePlug();
@@ -275,8 +275,8 @@ class ThreeMachinesTest extends MachineStory {
         three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'took version'");
     }
 
-    @Test
-    @Order(10)
+    @Step(from = "threeNodes", to = "twoNodesWithADevice")
+    @Order(11)
     void twoNodesWithAQuorumDeviceOutliveEitherOfThem() throws IOException {
         three.output("pvecm leave --yes && systemctl enable --now corosync-qnetd");
         String setup =
@@ -292,6 +292,18 @@ class ThreeMachinesTest extends MachineStory {
         // the file system looks for its engine once a second
         one.await("grep -q '\"quorate\": 1' /etc/pve/.members");
         assertGoesOnWithout(one, two);
+        two.powerOn();
+        two.awaitBoot();
+        two.await(BOTH_VOTE);
+    }
+
+    @Step(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
+    @Order(12)
+    void theQuorumDeviceIsRemoved() {
+        two.await("touch /etc/pve/word");
+        assertThat(two.output("pvecm qdevice remove")).endsWith("\nRemoved Qdevice.\n");
+        assertOneCluster(one, two);
+        one.await("! test -e /etc/corosync/qdevice && ! systemctl is-active corosync-qdevice");
     }
 
     /** docs/operating/pvecm.md shows this output. */
