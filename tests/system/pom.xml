@@ -12,10 +12,6 @@
   <artifactId>quorate-system</artifactId>
   <name>Quorate system</name>
   <description>Tests against the real programs; nothing that ships.</description>
-  <properties>
-    <!-- The long ones run under ./check - -soak, which clears this. -->
-    <excludedTestGroups>soak</excludedTestGroups>
-  </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-cli</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
@@ -31,7 +27,4 @@
       <resource><directory>src/main/c</directory><targetPath>org/quorate/system/c</targetPath></resource>
     </resources>
   </build>
-  <profiles>
-    <profile><id>quick</id><properties><skipTests>true</skipTests></properties></profile>
-  </profiles>
 </project>

@@ -169,10 +169,11 @@ final class BootedMachine implements AutoCloseable {
 
     /** Until the line succeeds. */
     void await(String line) {
-        Deadline.seconds(90)
+        // Most lines start a JVM, and asking more often would take the CPU from what is waited for.
+        Deadline.seconds(45)
                 .await(
                         this + "# " + line,
-                        () -> run(line + " || { sleep 0.3; false; }").succeeded(),
+                        () -> run(line + " || { sleep 0.7; false; }").succeeded(),
                         this::journal);
     }
 

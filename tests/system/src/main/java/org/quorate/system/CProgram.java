@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,9 +41,10 @@ enum CProgram {
             if (source == null) {
                 throw new IllegalStateException(name + ".c is not among the resources");
             }
-            Path directory = Files.createDirectories(Cluster.workDirectory());
+            // Several JVMs run tests at once, and none may replace a program that another one runs.
+            Path directory = Files.createTempDirectory(Files.createDirectories(Cluster.workDirectory()), "program");
             Path file = directory.resolve(name + ".c");
-            Files.copy(source, file, StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(source, file);
             Path program = directory.resolve(name);
             List<String> command = new ArrayList<>(List.of("gcc", "-O2", "-o", program.toString(), file.toString()));
             command.addAll(libraries);

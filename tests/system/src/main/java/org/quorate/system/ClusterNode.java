@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One node of a ring, of either kind: a process in its namespace with its own files. */
 public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
-    private static final int STOP_SECONDS = 20;
+    private static final int STOP_SECONDS = 20 * Deadline.BUSY_MACHINE_FACTOR;
 
     private final int id;
     private final Namespace namespace;

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** One external command run to its end. */
 record Command(List<String> words) {
-    private static final int LIMIT_SECONDS = 30;
+    private static final int LIMIT_SECONDS = 30 * Deadline.BUSY_MACHINE_FACTOR;
 
     /** What a command answered; {@code exit} is -1 when it did not end in time and was killed. */
     record Outcome(int exit, String stdout, String stderr) {

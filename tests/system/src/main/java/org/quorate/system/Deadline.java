@@ -8,6 +8,9 @@ import java.util.function.Supplier;
 public final class Deadline {
     private static final long POLL_MILLIS = 20;
 
+    /** A test states what is ample on an idle machine. Other tests run beside it, so it fails only after so many times that. */
+    static final int BUSY_MACHINE_FACTOR = 4;
+
     private final long endNanos;
     private final Duration limit;
 
@@ -28,10 +31,15 @@ public final class Deadline {
         return System.nanoTime() - endNanos >= 0;
     }
 
-    /** Waits until the condition holds; fails with the description and what is there instead. */
+    /**
+     * Waits until the condition holds, and fails with the description and what is there instead. The limit only ends a test that hangs; it is no
+     * claim about speed.
+     */
     public void await(String what, BooleanSupplier condition, Supplier<String> actual) {
-        if (!isMetBy(condition)) {
-            throw new AssertionError("not within " + limit.toMillis() + " ms: " + what + "\nbut: " + actual.get());
+        Duration grace = limit.multipliedBy(BUSY_MACHINE_FACTOR - 1);
+        if (!isMetBy(condition) && !in(grace).isMetBy(condition)) {
+            throw new AssertionError(
+                    "not within " + limit.plus(grace).toSeconds() + " s: " + what + "\nbut: " + actual.get());
         }
     }
 

@@ -58,20 +58,33 @@ class NodeFaultsTest extends InteropTest {
         }
     }
 
+    /** The token timeout is so long that a busy machine cannot make the pause reach it. */
+    @ParameterizedTest
+    @MethodSource("rings")
+    void aPauseShorterThanTheTokenTimeoutChangesNothing(List<Kind> kinds) {
+        RingSettings settings = RingSettings.quick().with("token", "10000").withHeartbeats(100, 10_000);
+        try (Cluster cluster = Cluster.of("node-paused", settings, kinds.toArray(Kind[]::new))) {
+            cluster.form();
+            List<CpgClient> clients = cluster.joinGroup("paused", 1, 2, 3);
+            Membership before = cluster.awaitRingOfAll(CHANGE);
+
+            cluster.node(3).pause();
+            clients.getFirst().send(1, List.of(10), 0);
+            Deadline.seconds(1).elapse();
+            cluster.node(3).resume();
+            clients.getLast().send(1, List.of(10), 0);
+
+            Streams.awaitDelivered(clients, 2, CHANGE);
+            assertThat(Histories.after(cluster.node(1), before)).isEmpty();
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("rings")
     void aFrozenNodeIsLeftOutAndTakenBack(List<Kind> kinds) {
         try (Cluster cluster = Cluster.of("node-frozen", RingSettings.quick(), kinds.toArray(Kind[]::new))) {
             cluster.form();
             ClusterNode victim = cluster.node(3);
-            Membership before = cluster.awaitRingOfAll(CHANGE);
-
-            victim.pause();
-            Deadline.in(Duration.ofMillis(TOKEN_MILLIS / 4)).elapse();
-            victim.resume();
-            Deadline.in(Duration.ofMillis(2 * TOKEN_MILLIS)).elapse();
-            cluster.awaitRingOfAll(CHANGE);
-            assertThat(Histories.after(cluster.node(1), before)).isEmpty();
 
             victim.pause();
             cluster.awaitRing(CHANGE, 1, 2);

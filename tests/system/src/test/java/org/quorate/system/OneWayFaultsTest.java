@@ -42,15 +42,16 @@ class OneWayFaultsTest extends InteropTest {
 
     private record Notice(long millis, boolean isQuorate, int members) {}
 
-    private record Outcome(long failoverMs, long overlapMs) {}
+    /** @param wasVictimQuorate what the victim answered when it was asked after the majority had its new quorum */
+    private record Outcome(long failoverMs, long overlapMs, boolean wasVictimQuorate) {}
 
     @Test
     void aMuteOrDeafNodeGivesUpQuorumBeforeItIsEvicted() {
         try (Ring ring = new Ring("one-way-lease", LEASES, QUORATE, QUORATE, QUORATE)) {
-            assertThat(ring.cutOff(3, Fault.CANNOT_SEND, Duration.ZERO).overlapMs())
-                    .isLessThan(SCHEDULING_MS);
-            assertThat(ring.cutOff(1, Fault.CANNOT_RECEIVE, Duration.ZERO).overlapMs())
-                    .isLessThan(SCHEDULING_MS);
+            assertThat(ring.cutOff(3, Fault.CANNOT_SEND, Duration.ZERO).wasVictimQuorate())
+                    .isFalse();
+            assertThat(ring.cutOff(1, Fault.CANNOT_RECEIVE, Duration.ZERO).wasVictimQuorate())
+                    .isFalse();
             assertThat(ring.cluster.node(3).log().linesWith("The quorum lease has expired"))
                     .isNotEmpty();
         }
@@ -156,6 +157,13 @@ class OneWayFaultsTest extends InteropTest {
             long cutMillis = millis();
             Deadline.in(LIMIT)
                     .await(
+                            "a new quorum",
+                            () -> majority.stream()
+                                    .anyMatch(id -> !newQuorums(id).isEmpty()),
+                            cluster::describe);
+            boolean wasVictimQuorate = cluster.node(victim).isQuorate();
+            Deadline.in(LIMIT)
+                    .await(
                             "a verdict on each side",
                             () -> !losses(victim).isEmpty()
                                     && majority.stream()
@@ -172,7 +180,7 @@ class OneWayFaultsTest extends InteropTest {
                     .min()
                     .orElseThrow();
             Outcome outcome = new Outcome(
-                    quorumMillis - cutMillis, losses(victim).getFirst().millis() - quorumMillis);
+                    quorumMillis - cutMillis, losses(victim).getFirst().millis() - quorumMillis, wasVictimQuorate);
             if (fault == Fault.SEND_FAILS) {
                 nft(victim, "delete table inet mute");
             }

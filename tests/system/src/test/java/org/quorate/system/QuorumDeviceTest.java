@@ -1,9 +1,10 @@
 package org.quorate.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.system.Kind.QUORATE;
 
 import java.time.Duration;
-import org.assertj.core.api.SoftAssertions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,10 +17,15 @@ import org.junit.jupiter.api.Test;
  * proven, add one in {@link TwoMachines}. It dies, hangs and starts with its machine, and is waited for as the others are.
  */
 class QuorumDeviceTest extends InteropTest {
-    /** From the fault on until everything works at the other node. */
-    private static final Duration GOES_ON = Duration.ofSeconds(10);
+    /** One tool for each service of the daemon. */
+    private static final List<String> TOOLS = List.of(
+            "corosync-quorumtool -s",
+            "corosync-cfgtool -s",
+            "corosync-cfgtool -n",
+            "corosync-cmapctl runtime.votequorum.",
+            "corosync-cpgtool");
 
-    private static final long ANSWER_MILLIS = 1000;
+    private static final String DEVICE_TIMED_OUT = "lost contact with quorum device";
     private static final int TIMES = Integer.getInteger("interop.times", 20);
 
     @BeforeAll
@@ -31,44 +37,69 @@ class QuorumDeviceTest extends InteropTest {
 
     @Test
     void theOtherNodeGoesOn() {
-        SoftAssertions all = new SoftAssertions();
         try (TwoMachines machines = new TwoMachines("quorum-device", QUORATE, QUORATE)) {
             machines.form();
-            strike(machines, MachineFault.KILLED, 1, all);
-            strike(machines, MachineFault.CUT_OFF, 2, all);
+            strike(machines, MachineFault.KILLED, 1);
+            strike(machines, MachineFault.CUT_OFF, 2);
+            assertToolsAreAnsweredWhileTheRingWaitsForTheDevice(machines);
         }
-        all.assertAll();
+    }
+
+    /** corosync answers no client until its new ring has the device's vote. Here that vote is held back, so the answers must come first. */
+    private static void assertToolsAreAnsweredWhileTheRingWaitsForTheDevice(TwoMachines machines) {
+        NodeLog log = machines.node(1).log();
+        long waits = log.linesWith("waiting for quorum device").count();
+        long synchronizations =
+                log.linesWith("Completed service synchronization").count();
+        machines.device(1).pause();
+        MachineFault.KILLED.strike(machines, 2);
+        Deadline.seconds(30)
+                .await(
+                        "node 1 to wait for its device",
+                        () -> log.linesWith("waiting for quorum device").count() > waits,
+                        log::toString);
+        for (String tool : TOOLS) {
+            Command.Outcome outcome = machines.node(1).run(tool.split(" "));
+            assertThat(outcome.stderr()).as(tool).isEmpty();
+            assertThat(outcome.stdout()).as(tool).isNotEmpty();
+        }
+        assertThat(log.linesWith("Completed service synchronization").count())
+                .as("%s", log)
+                .isEqualTo(synchronizations);
+        machines.device(1).resume();
+        machines.awaitAlone(1);
     }
 
     @Test
     @Tag("soak")
     void theOtherNodeGoesOnEachTime() {
-        SoftAssertions all = new SoftAssertions();
         try (TwoMachines machines = new TwoMachines("quorum-device-long", QUORATE, QUORATE)) {
             machines.form();
             for (int time = 0; time < TIMES; time++) {
                 for (MachineFault fault : MachineFault.values()) {
-                    strike(machines, fault, 1, all);
-                    strike(machines, fault, 2, all);
+                    strike(machines, fault, 1);
+                    strike(machines, fault, 2);
                 }
             }
         }
-        all.assertAll();
     }
 
-    private static void strike(TwoMachines machines, MachineFault fault, int victim, SoftAssertions all) {
+    private static void strike(TwoMachines machines, MachineFault fault, int victim) {
         int survivor = 3 - victim;
-        String story = "node " + victim + " " + fault + ": ";
-        try (ClientCalls calls = new ClientCalls(machines.node(survivor))) {
-            long begin = System.nanoTime();
-            fault.strike(machines, victim);
-            machines.awaitAlone(survivor);
-            Duration after = Duration.ofNanos(System.nanoTime() - begin);
-            story += "node " + survivor + " goes on after " + after.toMillis() + " ms; " + calls;
-            all.assertThat(after).as(story).isLessThan(GOES_ON);
-            all.assertThat(calls.slowestMillis()).as(story).isLessThan(ANSWER_MILLIS);
-        }
-        note(story);
+        NodeLog log = machines.node(survivor).log();
+        long timeouts = log.linesWith(DEVICE_TIMED_OUT).count();
+        long begin = System.nanoTime();
+        fault.strike(machines, victim);
+        machines.awaitAlone(survivor);
+        note("node %d %s: node %d goes on after %d ms"
+                .formatted(
+                        victim,
+                        fault,
+                        survivor,
+                        Duration.ofNanos(System.nanoTime() - begin).toMillis()));
+        assertThat(log.linesWith(DEVICE_TIMED_OUT).count())
+                .as("times that the survivor has waited out the device's timeout:%n%s", log)
+                .isEqualTo(timeouts);
         fault.repair(machines, victim);
         machines.awaitBoth();
     }

@@ -36,6 +36,10 @@ final class TwoMachines implements AutoCloseable {
         return parts.getOrDefault(id, List.of());
     }
 
+    MachinePart device(int id) {
+        return parts(id).get(1);
+    }
+
     /** Starts everything and waits until it works. */
     void form() {
         cluster.startQnetd();
