@@ -1,10 +1,12 @@
 package org.quorate.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -17,35 +19,29 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the rules of docs/internals/architecture.md: pure rooms stay pure, native calls stay in one module, arrows only go up. */
-class HouseWallsTest {
-    private static final String[] PURE = {
-        "org.quorate.base..",
-        "org.quorate.config..",
-        "org.quorate.knet..",
-        "org.quorate.totem..",
-        "org.quorate.services..",
-        "org.quorate.engine..",
-        "org.quorate.qdevice..",
-        "org.quorate.diagnosis.check..",
-        "org.quorate.diagnosis.fact..",
-        "org.quorate.diagnosis.finding..",
-        "org.quorate.diagnosis.history..",
-        "org.quorate.simulation..",
-        "org.quorate.clusterfs.journal..",
-        "org.quorate.clusterfs.log..",
-        "org.quorate.clusterfs.message..",
-        "org.quorate.clusterfs.node..",
-        "org.quorate.clusterfs.replication..",
-        "org.quorate.clusterfs.rrd..",
-        "org.quorate.clusterfs.status..",
-        "org.quorate.clusterfs.tree.."
-    };
+/** The rules of docs/internals/architecture.md. They are stated by folder, so a new module or package falls under them by its place. */
+class ArchitectureTest {
+    /** Each uses only itself and those before it. */
+    private static final List<String> GROUPS = List.of("core", "platform", "api", "daemons", "ops", "tests");
+
+    /** The ways out of a deterministic object, by the start of the name of a class or of one of its members. */
+    private static final Pattern IMPURE = Pattern.compile(String.join(
+            "|",
+            "java\\.(net|sql|nio\\.channels|nio\\.file|util\\.concurrent|util\\.logging|lang\\.foreign)\\.",
+            "javax\\.net\\.|org\\.(sqlite|slf4j|quorate\\.(posix|host))\\.",
+            "java\\.io\\.(File|RandomAccessFile|Console)",
+            "java\\.lang\\.(Thread|Runtime\\b|Process|Object\\.wait|Math\\.random|Class(Loader)?\\.getResource)",
+            "java\\.lang\\.System\\.(?!arraycopy)",
+            "java\\.util\\.(Timer|Random\\b|ServiceLoader|UUID\\.randomUUID|TimeZone\\.getDefault|.*\\.parallel)",
+            "java\\.security\\.SecureRandom",
+            "java\\.time\\.(Clock|InstantSource|ZoneId\\.systemDefault|.*\\.now\\b)"));
 
     private static JavaClasses product;
 
@@ -63,49 +59,61 @@ class HouseWallsTest {
         rule.check(product);
     }
 
-    @Test
-    void pureRoomsDoNotTouchTheWorld() {
-        check(
-                noClasses()
-                        .that()
-                        .resideInAnyPackage(PURE)
-                        .should()
-                        .dependOnClassesThat()
-                        .resideInAnyPackage(
-                                "java.net..",
-                                "java.nio.channels..",
-                                "java.nio.file..",
-                                "java.sql..",
-                                "org.sqlite..",
-                                "org.quorate.posix..",
-                                "java.util.concurrent..",
-                                "java.lang.foreign..")
-                        .orShould()
-                        .dependOnClassesThat()
-                        .belongToAnyOf(
-                                java.io.File.class,
-                                Thread.class,
-                                java.util.Timer.class,
-                                java.util.Random.class,
-                                java.security.SecureRandom.class)
-                        .because(
-                                "a node is a deterministic object: time, randomness, threads, files and sockets come from outside"));
+    private static String[] packagesOf(Predicate<SourceModule> chosen) {
+        return SourceModule.ALL.stream()
+                .filter(chosen)
+                .flatMap(module -> module.packages().stream())
+                .toArray(String[]::new);
+    }
+
+    private static void assertPure(String... packages) {
+        check(noClasses()
+                .that()
+                .resideInAnyPackage(packages)
+                .should()
+                .dependOnClassesThat(describe(
+                        "reach outside", type -> IMPURE.matcher(type.getName()).lookingAt()))
+                .orShould()
+                .accessTargetWhere(describe(
+                        "the target reaches outside",
+                        access ->
+                                IMPURE.matcher(access.getTarget().getFullName()).lookingAt()))
+                .because("time, randomness, threads, files and sockets come from outside a deterministic object"));
     }
 
     @Test
-    void pureRoomsDoNotReadClocks() {
-        check(noClasses()
-                .that()
-                .resideInAnyPackage(PURE)
-                .should()
-                .callMethod(System.class, "nanoTime")
-                .orShould()
-                .callMethod(System.class, "currentTimeMillis")
-                .orShould()
-                .callMethod(java.time.Instant.class, "now")
-                .orShould()
-                .callMethod(Math.class, "random")
-                .because("time is that of the input being processed"));
+    void nothingInCoreTouchesTimeThreadsFilesOrSockets() {
+        assertPure(packagesOf(module -> module.group().equals("core")));
+    }
+
+    @Test
+    void theDoctorsChecksArePure() {
+        assertPure(
+                "org.quorate.diagnosis.check..",
+                "org.quorate.diagnosis.fact..",
+                "org.quorate.diagnosis.finding..",
+                "org.quorate.diagnosis.history..");
+    }
+
+    @Test
+    void theRuleOfPurityRefusesAModuleThatIsNotPure() {
+        assertThatThrownBy(() -> assertPure(packagesOf(module -> module.name().equals("runtime"))))
+                .hasMessageContainingAll("java.lang.System.nanoTime", "java.nio.file.Files");
+    }
+
+    @Test
+    void theBuildHasEveryModuleInTheOrderOfTheGroups() throws IOException {
+        assertThat(SourceModule.ALL)
+                .map(module -> GROUPS.indexOf(module.group()))
+                .doesNotContain(-1)
+                .isSorted();
+        try (Stream<Path> poms = Files.find(SourceModule.ROOT, 3, (file, _) -> file.endsWith("pom.xml"))) {
+            assertThat(poms.map(
+                            pom -> SourceModule.ROOT.relativize(pom.getParent()).toString()))
+                    .filteredOn(folder -> !folder.isEmpty())
+                    .containsExactlyInAnyOrderElementsOf(
+                            SourceModule.ALL.stream().map(SourceModule::folder).toList());
+        }
     }
 
     @Test
@@ -122,53 +130,52 @@ class HouseWallsTest {
                 .because("every native call is in posix"));
     }
 
-    /** The table of docs/internals/architecture.md: each module with those that it may use. */
-    private static Map<String, List<String>> rooms() throws IOException {
-        Map<String, List<String>> rooms = new LinkedHashMap<>();
-        Matcher row = Pattern.compile("(?m)^\\| `([a-z]+)` \\|.*\\| ([a-z, ]+) \\|$")
-                .matcher(Files.readString(Path.of("../../docs/internals/architecture.md")));
+    /** The table of docs/internals/architecture.md: the folder of each module, with the names of those that it may use. */
+    private static Map<String, List<String>> table() throws IOException {
+        Map<String, List<String>> table = new LinkedHashMap<>();
+        Matcher row = Pattern.compile("(?m)^\\| `([a-z]+/[a-z-]+)` \\|.*\\| ([a-z, -]+) \\|$")
+                .matcher(Files.readString(SourceModule.ROOT.resolve("docs/internals/architecture.md")));
         while (row.find()) {
-            rooms.put(
+            table.put(
                     row.group(1),
                     switch (row.group(2)) {
                         case "nothing" -> List.of();
-                        case "all above" -> List.copyOf(rooms.keySet());
+                        case "all above" ->
+                            table.keySet().stream()
+                                    .map(folder -> folder.split("/")[1])
+                                    .toList();
                         default -> List.of(row.group(2).split(", "));
                     });
         }
-        return rooms;
+        return table;
     }
 
     @Test
     void theTableHasEveryModuleInTheOrderOfTheBuild() throws IOException {
-        assertThat(rooms().keySet())
-                .containsExactlyElementsOf(Pattern.compile("<module>(.*)</module>")
-                        .matcher(Files.readString(Path.of("../../pom.xml")))
-                        .results()
-                        .map(module -> module.group(1))
-                        .toList());
+        assertThat(table().keySet())
+                .containsExactlyElementsOf(
+                        SourceModule.ALL.stream().map(SourceModule::folder).toList());
     }
 
-    /** Fails, too, for a module whose classes this one does not get to see. */
+    /** This also fails for a module whose classes are not on the class path, and so would escape all rules. */
     @Test
-    void arrowsOnlyGoUp() throws IOException {
-        Map<String, List<String>> rooms = rooms();
-        rooms.remove("walls");
+    void aModuleUsesOnlyWhatItsRowNamesAndThatStandsAboveIt() throws IOException {
+        Map<String, List<String>> table = table();
         List<String> above = new ArrayList<>();
-        rooms.forEach((room, allowed) -> {
-            assertThat(allowed).as("what %s may use stands above it", room).isSubsetOf(above);
-            above.add(room);
-            String[] forbidden = rooms.keySet().stream()
-                    .filter(other -> !other.equals(room) && !allowed.contains(other))
-                    .map(other -> "org.quorate." + other + "..")
-                    .toArray(String[]::new);
-            check(noClasses()
-                    .that()
-                    .resideInAPackage("org.quorate." + room + "..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(forbidden));
-        });
+        for (SourceModule module : SourceModule.ALL) {
+            List<String> allowed = table.getOrDefault(module.folder(), List.of());
+            assertThat(above).as("the modules above %s", module.name()).containsAll(allowed);
+            above.add(module.name());
+            if (!module.packages().isEmpty()) {
+                check(noClasses()
+                        .that()
+                        .resideInAnyPackage(packagesOf(module::equals))
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(
+                                packagesOf(other -> !other.equals(module) && !allowed.contains(other.name()))));
+            }
+        }
     }
 
     @Test

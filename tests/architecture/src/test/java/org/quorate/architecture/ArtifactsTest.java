@@ -41,7 +41,9 @@ class ArtifactsTest {
             if (!own.add(module)) {
                 continue;
             }
-            for (String dependency : transitive(Path.of("..", module, "pom.xml"))) {
+            for (String dependency : transitive(SourceModule.ROOT
+                    .resolve(SourceModule.named(module).folder())
+                    .resolve("pom.xml"))) {
                 if (dependency.startsWith(OWN + ":quorate-")) {
                     open.add(dependency.substring((OWN + ":quorate-").length()));
                 } else {

@@ -1,4 +1,4 @@
-/** The walls of the house, as a test. */
+/** Tests of the rules that hold between all modules. */
 @NullMarked
 package org.quorate.architecture;
 
