@@ -77,11 +77,14 @@
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jmh.version>1.37</jmh.version>
 
-    <excludedTestGroups/>
+    <!-- The long tests run only if this is cleared, as ./check does to choose by tags itself. -->
+    <excludedTestGroups>soak</excludedTestGroups>
     <spotless.goal>check</spotless.goal>
     <!-- false in modules whose packages applications use -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <surefire.argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=4 --enable-native-access=ALL-UNNAMED</surefire.argLine>
+    <!-- The JVM of most modules' tests lives for seconds, in which the optimizing compiler costs more than it saves. -->
+    <surefire.compiler>-XX:TieredStopAtLevel=1</surefire.compiler>
+    <surefire.argLine>-Xms128m -Xmx1g -XX:+UseSerialGC ${surefire.compiler} --enable-native-access=ALL-UNNAMED</surefire.argLine>
   </properties>
 
   <dependencyManagement>

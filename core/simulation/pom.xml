@@ -12,6 +12,9 @@
   <artifactId>quorate-simulation</artifactId>
   <name>Quorate simulation</name>
   <description>Virtual network, clock and faults for many nodes; invariants.</description>
+  <properties>
+    <surefire.compiler>-XX:TieredStopAtLevel=4</surefire.compiler>
+  </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice</artifactId></dependency>
@@ -19,7 +22,4 @@
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <profiles>
-    <profile><id>quick</id><properties><skipTests>true</skipTests></properties></profile>
-  </profiles>
 </project>

@@ -1,0 +1,98 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # check and its parts share their variables
+# Sourced by check: builds once, and then runs the selected tests in lanes, side by side.
+#
+# Tests of real processes mostly wait, and need the CPU at once when they need it. Pure tests only compute, and do not care when. So
+# the first get a high priority and the second a low one, and together they keep the CPUs busy.
+
+logs=$root/target/check
+failed_steps=()
+
+# Maven's own JVM lives for minutes and has the CPUs to share, so the optimizing compiler would cost more than it saves.
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
+
+say() {
+    printf 'check: %d:%02d %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"
+}
+
+# Runs a command with its output in the log $1, and shows which modules and test classes it has finished.
+logged() {
+    local name=$1 line
+    shift
+    # A background job ignores SIGINT, and would outlive Ctrl-C.
+    env --default-signal=INT "$@" 2>&1 </dev/null | tee -a "$logs/$name.log" |
+        grep --line-buffered -E 'Tests run: .* -- in |Building Quorate |^\[interop\] .*seed|seeds? ' |
+        while read -r line; do
+            say "$name: ${line#\[*\] }"
+        done
+    return "${PIPESTATUS[0]}"
+}
+
+declare -A steps=()
+
+# Starts a function in the background as the step $1.
+start() {
+    "${@:2}" &
+    steps[$1]=$!
+}
+
+# Waits for the steps that have been started, and notes which of them failed.
+finish_steps() {
+    local name
+    for name in "${!steps[@]}"; do
+        wait "${steps[$name]}" || failed_steps+=("$name")
+    done
+    steps=()
+}
+
+joined() {
+    local IFS=,
+    echo "$*"
+}
+
+# Runs the lane $1 with the niceness $2 in $3 JVMs: the selected tests with the tag expression $4, of the modules that match $5.
+lane() {
+    local name=$1 niceness=$2 forks=$3 lane_tags=$4 module own=() patterns=()
+    for module in "${!selected[@]}"; do
+        if [[ $module =~ $5 ]]; then
+            own+=("$module")
+            patterns+=("${selected[$module]}")
+        fi
+    done
+    [ ${#own[@]} -gt 0 ] || return 0
+    # A test that fails must not keep the modules after it from being tested; the report reads the results.
+    # jar:jar leaves the jars as they are, and only tells Maven where they lie.
+    logged "$name" nice -n "$niceness" mvn "${maven_options[@]}" -pl "$(joined "${own[@]}")" -am jar:jar surefire:test \
+        "-Dtest=$(joined "${patterns[@]}")" "-Dgroups=($tags)$lane_tags" -DexcludedTestGroups= "-DforkCount=$forks" \
+        "-DtempDir=surefire-$name" -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || return
+    # Maven ignores a JVM that has crashed, too, and then no report tells of it.
+    ! grep -qE 'SurefireBooterForkException|There was an error in the forked process' "$logs/$name.log"
+}
+
+prepare_machine() {
+    install_packages >"$logs/packages.log" 2>&1 || return
+    if [[ ${selected[tests/system]:-} == *'**'* ]]; then
+        # If this fails, the first test that needs the image tries again and says why.
+        env --default-signal=INT tests/system/src/main/sh/make-image >"$logs/image.log" 2>&1 &
+    fi
+}
+
+run_selection() {
+    mkdir -p "$logs"
+    exec 8>"$logs/lock"
+    flock -n 8 || die "another ./check is running in this tree"
+    rm -rf "$logs"/*.log ./*/*/target/surefire-reports
+    [ ${#selected[@]} -gt 0 ] || return 0
+    say "the logs go to ${logs#"$root"/}"
+    {
+        ! is_privileged || start packages prepare_machine
+        start build logged build mvn "${maven_options[@]}" -T 1C -pl "$(joined "${!selected[@]}")" -am verify -DskipTests
+        finish_steps
+        if [ ${#failed_steps[@]} -eq 0 ]; then
+            start machines lane machines -5 3 '&machines' '^tests/system$'
+            start rings lane rings -10 3 '&!machines' '^tests/system$'
+            start unit lane unit 0 1 '' '^(platform|api|daemons|ops)/|^tests/(architecture|bench)$'
+            start core lane core 19 2 '' '^core/'
+            finish_steps
+        fi
+    } 8>&-
+}

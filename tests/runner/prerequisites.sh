@@ -1,0 +1,35 @@
+# shellcheck shell=bash
+# Sourced by check: installs what the tests need of the machine.
+
+packages=(
+    corosync libcpg-dev libcmap-dev libcfg-dev libquorum-dev libvotequorum-dev libsam-dev corosync-notifyd corosync-qdevice corosync-qnetd
+    iproute2 nftables tcpdump gcc libc6-dev fuse3 libfuse3-3 vim git rsync rrdcached rrdtool debootstrap systemd-container openssh-client
+    dbus-daemon dbus-bin prometheus chromium chromium-driver curl qemu-user shellcheck lintian
+)
+
+is_privileged() {
+    [ "$(id -u)" -eq 0 ]
+}
+
+missing_packages() {
+    local package
+    for package in "${packages[@]}"; do
+        [ "$(dpkg-query -W -f '${db:Status-Abbrev}' "$package" 2>/dev/null)" = "ii " ] || echo "$package"
+    done
+}
+
+apt_install() {
+    DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"
+}
+
+# Installs the packages that are missing. It fails if apt does, because the tests would then skip themselves and prove nothing.
+install_packages() {
+    local missing
+    if ! command -v apt-get >/dev/null; then
+        echo "This machine has no apt. Tests skip themselves if they lack one of these packages: ${packages[*]}"
+        return
+    fi
+    mapfile -t missing < <(missing_packages)
+    # The first try spares the update if the package lists are there already.
+    [ ${#missing[@]} -eq 0 ] || apt_install "${missing[@]}" || { apt-get update && apt_install "${missing[@]}"; }
+}

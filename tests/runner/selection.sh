@@ -1,0 +1,107 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # check and its parts share their variables
+# Sourced by check: decides which tests run.
+
+# The folders of all modules, in the order of the build.
+mapfile -t modules < <(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml)
+
+# For each module that has tests to run, surefire's patterns for them.
+declare -A selected=()
+
+# JUnit's tag expression for the tests to run.
+tags='!soak'
+
+# What the last line of the report names as left out.
+left_out=()
+
+select_modules() {
+    local module name
+    for module; do
+        name=${module#*/}
+        selected[$module]="org/quorate/${name//-//}/**/*Test"
+    done
+}
+
+# Drops the module $1 from the selection; $2 describes that for the report.
+leave_out() {
+    if [ -n "${selected[$1]:-}" ]; then
+        unset "selected[$1]"
+        left_out+=("$2")
+    fi
+}
+
+# Adds the class of the source file $1 to the selection; $2 is "#method" or empty.
+select_class() {
+    local module=${1%%/src/*} class=${1#*/src/test/java/}
+    selected[$module]=${selected[$module]:+${selected[$module]},}${class%.java}${2:-}
+}
+
+# Selects CLASS or CLASS#METHOD. A class name may begin with its package, or the end of it, if two modules have such a class.
+select_test() {
+    local class=${1%%#*} source
+    local method=${1#"$class"}
+    while read -r source; do
+        select_class "$source" "$method"
+        # A long test runs if it is asked for by name.
+        if [ -n "$method$soak" ] || grep -q '^@Tag("soak")' "$source"; then
+            tags='soak|!soak'
+        fi
+    done < <(find ./*/*/src/test/java -path "*/${class//.//}.java" -printf '%p\n' | cut -c 3-)
+    [ ${#selected[@]} -gt 0 ] || die "there is no test class $class" 64
+}
+
+# Selects the module $1 and all that depend on it, directly or not.
+select_dependents() {
+    local module affected=${1#*/}
+    select_modules "$1"
+    for module in "${modules[@]}"; do
+        if grep -qE "<artifactId>quorate-($affected)</artifactId>" "$module/pom.xml"; then
+            affected+="|${module#*/}"
+            select_modules "$module"
+        fi
+    done
+}
+
+# Selects the modules whose tests or POM name the file $1 or one of its folders by a path from the root.
+select_readers() {
+    local path=$1 reader
+    while [[ $path == */* ]]; do
+        while read -r reader; do
+            select_modules "$(cut -d / -f 1,2 <<<"$reader")"
+        done < <(git grep -lE "${path}[\"<]" -- '*/*/pom.xml' '*/src/test/*.java')
+        path=${path%/*}
+    done
+}
+
+select_for_change() {
+    local module
+    module=$(cut -d / -f 1,2 <<<"$1")
+    case $1 in
+    */src/test/java/*Test.java)
+        if [ -f "$1" ] && [ "$(git grep --untracked -lw "$(basename "$1" .java)" -- '*.java')" = "$1" ]; then
+            select_class "$1"
+        else
+            select_modules "$module"
+        fi
+        ;;
+    */src/test/*) select_modules "$module" ;;
+    */*/src/* | */*/pom.xml) select_dependents "$module" ;;
+    docs/java/examples/* | packaging/* | quorate) select_dependents daemons/daemon && select_modules ops/agent ;;
+    docs/* | *.md | LICENSE) ;;
+    *) select_modules "${modules[@]}" ;;
+    esac
+    select_readers "$1"
+}
+
+# Selects what the changes since the commit $1 can affect, committed or not. The architecture tests read all files, and always run.
+select_changed() {
+    local base=$1 changed path
+    [ -n "$base" ] || base=$(git merge-base HEAD origin/main 2>/dev/null || git merge-base HEAD main) ||
+        die "there is no branch main to compare with; name a commit after --changed" 64
+    changed=$(git diff --name-only --no-renames "$base" -- && git ls-files --others --exclude-standard) ||
+        die "git cannot list the changes since $base" 64
+    while read -r path; do
+        [ -z "$path" ] || select_for_change "$path"
+    done <<<"$changed"
+    select_modules tests/architecture
+    echo "check: the changes since $(git rev-parse --short "$base") affect $(printf '%s\n' "${!selected[@]}" | sort | xargs)"
+}
