@@ -12,6 +12,10 @@
   <artifactId>quorate-qdevice-daemons</artifactId>
   <name>Quorate qdevice-daemons</name>
   <description>The processes of the quorum device and its server, and their certificates.</description>
+  <properties>
+    <!-- RSA is ten times slower without the optimizing compiler. -->
+    <surefire.compiler>-XX:TieredStopAtLevel=4</surefire.compiler>
+  </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>

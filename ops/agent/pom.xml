@@ -12,6 +12,10 @@
   <artifactId>quorate-agent</artifactId>
   <name>Quorate agent</name>
   <description>The HTTPS service on port 8006.</description>
+  <properties>
+    <!-- RSA is ten times slower without the optimizing compiler. -->
+    <surefire.compiler>-XX:TieredStopAtLevel=4</surefire.compiler>
+  </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>

@@ -12,6 +12,10 @@
   <artifactId>quorate-management</artifactId>
   <name>Quorate management</name>
   <description>A cluster's life: create, join, remove, certificates, addresses.</description>
+  <properties>
+    <!-- RSA is ten times slower without the optimizing compiler. -->
+    <surefire.compiler>-XX:TieredStopAtLevel=4</surefire.compiler>
+  </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>

@@ -7,6 +7,9 @@
 logs=$root/target/check
 failed_steps=()
 
+# A command that runs a lane's Maven, if any.
+around=()
+
 # Maven's own JVM lives for minutes and has the CPUs to share, so the optimizing compiler would cost more than it saves.
 export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
 
@@ -61,7 +64,7 @@ lane() {
     [ ${#own[@]} -gt 0 ] || return 0
     # A test that fails must not keep the modules after it from being tested; the report reads the results.
     # jar:jar leaves the jars as they are, and only tells Maven where they lie.
-    logged "$name" nice -n "$niceness" mvn "${maven_options[@]}" -pl "$(joined "${own[@]}")" -am jar:jar surefire:test \
+    logged "$name" "${around[@]}" nice -n "$niceness" mvn "${maven_options[@]}" -pl "$(joined "${own[@]}")" -am jar:jar surefire:test \
         "-Dtest=$(joined "${patterns[@]}")" "-Dgroups=($tags)$lane_tags" -DexcludedTestGroups= "-DforkCount=$forks" \
         "-DtempDir=surefire-$name" -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || return
     # Maven ignores a JVM that has crashed, too, and then no report tells of it.
@@ -76,6 +79,34 @@ prepare_machine() {
     fi
 }
 
+# Makes the package once, and lets the system tests run its programs: they are what ships, and start from their AOT caches.
+use_package() {
+    local out=$logs/package
+    logged package nice -n -5 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
+    rm -rf "$out/files" && dpkg-deb -x "$out"/quorate_*.deb "$out/files" || return
+    maven_options+=("-Dinterop.package=$(echo "$out"/quorate_*.deb)" -Dinterop.quorate=/usr/lib/quorate/quorate)
+    # The caches fit only the package's own place. The mounts are private, so an installation on this machine stays as it is.
+    # shellcheck disable=SC2016 # for the inner shell
+    around=(unshare --mount sh -ec '
+        mount -t overlay -o "lowerdir=$0/usr/lib:/usr/lib" overlay /usr/lib
+        mount --bind "$0/usr/lib/quorate" /usr/lib/quorate
+        exec "$@"' "$out/files")
+}
+
+run_lanes() {
+    start unit lane unit 0 1 '' '^(platform|api|daemons|ops)/|^tests/(architecture|bench)$'
+    start core lane core 19 2 '' '^core/'
+    # A single class is quicker without the package, or makes it itself.
+    if [ -n "${selected[tests/system]:-}" ] && [ "$mode" != test ] && command -v dpkg-deb >/dev/null; then
+        use_package || failed_steps+=(package)
+    fi
+    if [ ${#failed_steps[@]} -eq 0 ]; then
+        start machines lane machines -5 3 '&machines' '^tests/system$'
+        start rings lane rings -10 3 '&!machines' '^tests/system$'
+    fi
+    finish_steps
+}
+
 run_selection() {
     mkdir -p "$logs"
     exec 8>"$logs/lock"
@@ -87,12 +118,6 @@ run_selection() {
         ! is_privileged || start packages prepare_machine
         start build logged build mvn "${maven_options[@]}" -T 1C -pl "$(joined "${!selected[@]}")" -am verify -DskipTests
         finish_steps
-        if [ ${#failed_steps[@]} -eq 0 ]; then
-            start machines lane machines -5 3 '&machines' '^tests/system$'
-            start rings lane rings -10 3 '&!machines' '^tests/system$'
-            start unit lane unit 0 1 '' '^(platform|api|daemons|ops)/|^tests/(architecture|bench)$'
-            start core lane core 19 2 '' '^core/'
-            finish_steps
-        fi
+        [ ${#failed_steps[@]} -gt 0 ] || run_lanes
     } 8>&-
 }

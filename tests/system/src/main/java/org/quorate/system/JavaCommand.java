@@ -3,18 +3,22 @@ package org.quorate.system;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The commands that run Java programs with the classes of this build. The product's programs get the launcher's argument files, so that
- * tests run with the JVM options of an installation.
+ * tests run with the JVM options of an installation. If {@code interop.quorate} names a launcher, that runs them instead, from its AOT
+ * caches, which halves the CPU time of a start.
  */
 final class JavaCommand {
     /** Tests run in their module's directory. The benchmark does not, and names the source tree. */
     private static final Path ARGUMENT_FILES = Path.of(System.getProperty("interop.sources", "../.."), "packaging/jvm")
             .toAbsolutePath()
             .normalize();
+
+    static final Optional<String> LAUNCHER = Optional.ofNullable(System.getProperty("interop.quorate"));
 
     private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
@@ -50,6 +54,9 @@ final class JavaCommand {
 
     /** Runs {@code quorate} with any command but {@code daemon}, {@code pmxcfs}, {@code pvecm} and {@code api}. */
     static List<String> quorate(String... arguments) {
+        if (LAUNCHER.isPresent()) {
+            return launched(List.of(), arguments);
+        }
         String command = arguments.length == 0 ? "" : arguments[0];
         List<String> options = switch (command) {
             case "qdevice", "qnetd" -> List.of(argumentFile(command));
@@ -61,6 +68,9 @@ final class JavaCommand {
     }
 
     static List<String> pmxcfs(String... arguments) {
+        if (LAUNCHER.isPresent()) {
+            return launched(List.of("pmxcfs"), arguments);
+        }
         return of(List.of(argumentFile("pmxcfs")), "org.quorate.pmxcfs.Pmxcfs", arguments);
     }
 
@@ -68,16 +78,24 @@ final class JavaCommand {
      * Runs the daemon. The caller appends its arguments.
      *
      * @param withFiles whether these include {@code --clusterfs}
-     * @param options of the JVM, which override those of the argument files
      */
-    static List<String> daemon(boolean withFiles, List<String> options) {
+    static List<String> daemon(boolean withFiles) {
+        if (LAUNCHER.isPresent()) {
+            return launched(List.of("daemon"));
+        }
         List<String> launchers = List.of(
                 argumentFile("daemon"), "-XX:CompilerDirectivesFile=" + ARGUMENT_FILES.resolve("compiler.json"));
         // This is the lowest heap limit that the launcher sets.
         List<String> heap = withFiles ? List.of("-Xmx768m") : List.of();
         return of(
-                Stream.of(launchers, heap, options).flatMap(List::stream).toList(),
+                Stream.concat(launchers.stream(), heap.stream()).toList(),
                 withFiles ? "org.quorate.combined.NodeWithFiles" : "org.quorate.daemon.Daemon");
+    }
+
+    private static List<String> launched(List<String> command, String... arguments) {
+        return Stream.of(LAUNCHER.stream(), command.stream(), Stream.of(arguments))
+                .flatMap(words -> words)
+                .toList();
     }
 
     private static String argumentFile(String process) {

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster file system of a node, mounted in the node's own name space of mounts: a process beside its daemon, or in the daemon's.
- * It runs by the launcher if {@code interop.quorate} names it, else from the class path of this process.
  */
 public final class PmxcfsNode implements AutoCloseable {
     private static final int STOP_SECONDS = 20;
@@ -122,12 +121,8 @@ public final class PmxcfsNode implements AutoCloseable {
         if (original != null) {
             return OriginalPaths.around(directory, name(), node.address(), List.of(original.toString(), "-f"));
         }
-        String launcher = System.getProperty("interop.quorate");
-        return launcher == null
-                ? JavaCommand.pmxcfs(
-                        Stream.concat(Stream.of("-f"), Stream.of(options())).toArray(String[]::new))
-                : Stream.concat(Stream.of(launcher, "pmxcfs", "-f"), Stream.of(options()))
-                        .toList();
+        return JavaCommand.pmxcfs(
+                Stream.concat(Stream.of("-f"), Stream.of(options())).toArray(String[]::new));
     }
 
     private String[] options() {

@@ -3,7 +3,6 @@ package org.quorate.system;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.CmapValue;
@@ -11,11 +10,10 @@ import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 
-/** A node of ours: by its launcher if {@code interop.quorate} names it, else from the class path of this process. */
+/** A node of ours. */
 public final class QuorateNode extends ClusterNode {
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
-    private static final Duration START_LIMIT = Duration.ofSeconds(20);
-    private static final Optional<String> LAUNCHER = Optional.ofNullable(System.getProperty("interop.quorate"));
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20L * Deadline.BUSY_MACHINE_FACTOR);
+    private static final Duration START_LIMIT = Duration.ofSeconds(20L * Deadline.BUSY_MACHINE_FACTOR);
 
     private final Path controlSocket;
     private int clients;
@@ -34,8 +32,8 @@ public final class QuorateNode extends ClusterNode {
 
     @Override
     List<String> daemonCommand() {
-        Stream<String> program = LAUNCHER.map(launcher -> Stream.of("env", "MALLOC_ARENA_MAX=2", launcher, "daemon"))
-                .orElseGet(this::javaCommand);
+        Stream<String> program = Stream.concat(
+                Stream.of("env", "MALLOC_ARENA_MAX=2"), JavaCommand.daemon(!optionsOfFiles.isEmpty()).stream());
         Stream<String> arguments = Stream.of(
                 "-f",
                 "-c",
@@ -53,15 +51,6 @@ public final class QuorateNode extends ClusterNode {
     @Override
     List<String> beside(List<String> words) {
         return namespace().inside(words);
-    }
-
-    private Stream<String> javaCommand() {
-        List<String> extra = Stream.of(
-                        System.getProperty("interop.javaOptions", "").split(" "))
-                .filter(option -> !option.isEmpty())
-                .toList();
-        return Stream.concat(
-                Stream.of("env", "MALLOC_ARENA_MAX=2"), JavaCommand.daemon(!optionsOfFiles.isEmpty(), extra).stream());
     }
 
     /** A question to the running daemon. */

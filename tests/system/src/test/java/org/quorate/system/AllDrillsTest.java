@@ -12,13 +12,14 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("soak")
 class AllDrillsTest extends DoctorStory {
     @TestFactory
+    @Step(from = "healthyCluster", to = "healthyCluster")
     @Order(1)
     Stream<DynamicTest> onARingOfQuorate() throws IOException {
-        formCluster(() -> Deadline.seconds(1).elapse());
         return allDrills(Drill.Ring.QUORATE);
     }
 
     @TestFactory
+    @Step(from = "healthyCluster")
     @Order(2)
     Stream<DynamicTest> onARingOfCorosync() throws IOException {
         changeToRealCorosync();

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The rarer days of a cluster. */
 class ClusterLifeTest extends MachineStory {
     private static final String PASSWORD = "--data-urlencode 'password=" + BootedMachine.PASSWORD + "'";
 
+    @Test
     @Step(from = "installed", to = "oneNode")
     @Order(1)
     void aClusterIsCreatedAsTheGuiWould() {
@@ -18,6 +20,7 @@ class ClusterLifeTest extends MachineStory {
         assertOneCluster(one);
     }
 
+    @Test
     @Step(from = "oneNode", to = "oneNode")
     @Order(2)
     @Tag("soak")
@@ -39,6 +42,7 @@ class ClusterLifeTest extends MachineStory {
         one.network().setMtu(1, 1500);
     }
 
+    @Test
     @Step(from = "oneNode", to = "threeNodes")
     @Order(3)
     void twoJoinAtOnceAndOneThatIsKilledAsAMemberIsFinished() {
@@ -52,6 +56,7 @@ class ClusterLifeTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(4)
     void linksAndAddressesChangeUnderOneRing() {
@@ -65,6 +70,7 @@ class ClusterLifeTest extends MachineStory {
         assertThat(one.output(ring)).isEqualTo(before);
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(5)
     @Tag("soak")
@@ -77,6 +83,7 @@ class ClusterLifeTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(6)
     void aNodeGetsAnotherNameWithItsGuests() {
@@ -90,6 +97,7 @@ class ClusterLifeTest extends MachineStory {
                 .doesNotContain("pvhp2");
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(7)
     void anEmptyKeyOfTheAuthorityIsNamedAndMadeAnew() {
@@ -100,6 +108,7 @@ class ClusterLifeTest extends MachineStory {
                 + "}/pve-ssl.pem");
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(8)
     void aMachineInstalledAnewTakesItsOldPlace() throws IOException {
@@ -119,6 +128,7 @@ class ClusterLifeTest extends MachineStory {
         assertThat(one.output("cat /etc/pve/priv/authorized_keys")).doesNotContain(oldKey);
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(9)
     void aNodeLeavesAndJoinsBySshWithDebiansCorosyncOnEitherSide() {
@@ -139,6 +149,7 @@ class ClusterLifeTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(10)
     @Tag("soak")
@@ -151,6 +162,7 @@ class ClusterLifeTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(11)
     void thePackageIsInstalledAgainWhileAnotherNodeWrites() {
@@ -167,6 +179,7 @@ class ClusterLifeTest extends MachineStory {
         }
     }
 
+    @Test
     @Step(from = "threeNodes", to = "twoNodes")
     @Order(12)
     void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() throws IOException {
@@ -183,6 +196,7 @@ class ClusterLifeTest extends MachineStory {
         three.output("pvecm leave --yes");
     }
 
+    @Test
     @Step(from = "twoNodes", to = "threeNodes")
     @Order(13)
     @Tag("soak")

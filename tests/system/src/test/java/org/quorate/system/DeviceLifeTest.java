@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The rarer days of two nodes with a quorum device. The third machine is the server. */
 @Tag("soak")
@@ -25,6 +26,7 @@ class DeviceLifeTest extends MachineStory {
         one.await(BOTH_VOTE);
     }
 
+    @Test
     @Step(from = "twoNodesAndDebiansServer", to = "twoNodesWithDebiansDevice")
     @Order(1)
     void theOriginalsWayWorksWithDebiansServer() {
@@ -34,6 +36,7 @@ class DeviceLifeTest extends MachineStory {
         assertThat(refused(one, "pvecm qdevice setup 10.77.0.3")).contains("QDevice already configured!");
     }
 
+    @Test
     @Step(from = "twoNodesWithDebiansDevice", to = "twoNodesWithADevice")
     @Order(2)
     void thePackageTakesTheServerOverAndTheDeviceFollowsItsEngine() {
@@ -47,6 +50,7 @@ class DeviceLifeTest extends MachineStory {
         }
     }
 
+    @Test
     @Step(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
     @Order(3)
     void itIsRemoved() {
@@ -55,6 +59,7 @@ class DeviceLifeTest extends MachineStory {
         one.await("! test -e /etc/corosync/qdevice && ! systemctl is-active corosync-qdevice");
     }
 
+    @Test
     @Step(from = "twoNodesAndAServer", to = "twoNodesWithADevice")
     @Order(4)
     void aNodeThatIsOffGetsItsPartLater() throws IOException {
@@ -69,6 +74,7 @@ class DeviceLifeTest extends MachineStory {
         two.await(BOTH_VOTE);
     }
 
+    @Test
     @Step(from = "twoNodesWithADevice", to = "twoNodesWithADevice")
     @Order(5)
     void aSecondServerStandsIn() throws IOException {
@@ -83,6 +89,7 @@ class DeviceLifeTest extends MachineStory {
         one.await(BOTH_VOTE);
     }
 
+    @Test
     @Step(from = "twoNodesWithADevice")
     @Order(6)
     void theLastNodeGetsRidOfItsPartnerAndItsServers() {

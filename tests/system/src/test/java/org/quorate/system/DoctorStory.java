@@ -45,6 +45,11 @@ abstract class DoctorStory extends MachineStory {
         onAllMachines("save");
     }
 
+    void healthyCluster() throws IOException {
+        formCluster(() -> Deadline.seconds(1).elapse());
+        awaitHealth(one);
+    }
+
     void changeToRealCorosync() {
         MachineRoom.inParallel(
                 room.all(),

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class DrillsTest extends DoctorStory {
     @Test
+    @Step(from = "bare", to = "healthyCluster")
     @Order(1)
     void aJoinIsNoFinding() throws IOException {
         // until the third has its vote, two nodes do have no margin
@@ -27,6 +28,7 @@ class DrillsTest extends DoctorStory {
     }
 
     @Test
+    @Step(from = "healthyCluster", to = "healthyCluster")
     @Order(2)
     void norIsLoadNorARestart() {
         MachineRoom.inParallel(
@@ -47,6 +49,7 @@ class DrillsTest extends DoctorStory {
     }
 
     @Test
+    @Step(from = "healthyCluster", to = "healthyCluster")
     @Order(3)
     void aUserWhoIsNotRootGetsTheSame() {
         one.await(
@@ -54,6 +57,7 @@ class DrillsTest extends DoctorStory {
     }
 
     @TestFactory
+    @Step(from = "healthyCluster", to = "healthyCluster")
     @Order(4)
     Stream<DynamicTest> eachDrillIsNamedAndMended() throws IOException {
         List<Drill> drills = Drill.live(Drill.Ring.QUORATE);
@@ -61,6 +65,7 @@ class DrillsTest extends DoctorStory {
     }
 
     @TestFactory
+    @Step(from = "healthyCluster")
     @Order(5)
     Stream<DynamicTest> andSoOnARingOfCorosync() throws IOException {
         long changedMs = System.currentTimeMillis();

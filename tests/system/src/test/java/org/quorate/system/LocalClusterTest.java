@@ -43,22 +43,8 @@ abstract class LocalClusterTest extends InteropTest {
         work = Files.createTempDirectory("up");
         launcher = work.resolve("quorate");
         cluster = work.resolve("c");
-        Files.writeString(launcher, """
-                #!/bin/sh
-                case $1 in
-                daemon) shift; set -- %s "$@" ;;
-                pmxcfs) shift; set -- %s "$@" ;;
-                *) set -- %s "$@" ;;
-                esac
-                java=$1
-                shift
-                exec "$java" "-Dorg.quorate.launcher=%s" "-Djava.io.tmpdir=%s" "$@"
-                """.formatted(
-                        quoted(JavaCommand.daemon(false, List.of("-XX:TieredStopAtLevel=1"))),
-                        quoted(JavaCommand.pmxcfs()),
-                        quoted(JavaCommand.quorate()),
-                        launcher,
-                        work));
+        Files.writeString(
+                launcher, JavaCommand.LAUNCHER.map(this::installedLauncher).orElseGet(this::classPathLauncher));
         Command.of("chmod", "755", work.toString(), launcher.toString()).output();
         Process process = new ProcessBuilder("unshare", "-n", "-m", "sleep", "900").start();
         keeper = Optional.of(process);
@@ -69,6 +55,34 @@ abstract class LocalClusterTest extends InteropTest {
                 .await("name spaces", () -> process.info().command().orElse("").endsWith("/sleep"));
         Command.Outcome loopback = in("ip", "link", "set", "lo", "up");
         assertThat(loopback.succeeded()).as("%s", loopback).isTrue();
+    }
+
+    /** The default directory of a local cluster is one of this test's own. */
+    private String installedLauncher(String installed) {
+        return """
+                #!/bin/sh
+                export XDG_RUNTIME_DIR=%s
+                exec %s "$@"
+                """.formatted(work, installed);
+    }
+
+    private String classPathLauncher() {
+        return """
+                #!/bin/sh
+                case $1 in
+                daemon) shift; set -- %s "$@" ;;
+                pmxcfs) shift; set -- %s "$@" ;;
+                *) set -- %s "$@" ;;
+                esac
+                java=$1
+                shift
+                exec "$java" "-Dorg.quorate.launcher=%s" "-Djava.io.tmpdir=%s" "$@"
+                """.formatted(
+                        quoted(JavaCommand.daemon(false)),
+                        quoted(JavaCommand.pmxcfs()),
+                        quoted(JavaCommand.quorate()),
+                        launcher,
+                        work);
     }
 
     /** Each word by itself, as the shell reads them. */

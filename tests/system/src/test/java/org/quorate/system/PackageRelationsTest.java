@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 
 /** What apt and dpkg do with the package: the first machine is a Proxmox VE node made of stand-ins, the others have plain Debian. */
 class PackageRelationsTest extends MachineStory {
@@ -29,6 +30,7 @@ class PackageRelationsTest extends MachineStory {
         one.output(STAND_INS + "install_proxmox");
     }
 
+    @Test
     @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(1)
     void dpkgRefusesOnProxmoxWhateverBuildOfCorosyncItHas() {
@@ -37,6 +39,7 @@ class PackageRelationsTest extends MachineStory {
         }
     }
 
+    @Test
     @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(2)
     void aptRefusesOnProxmoxBeforeItInstallsADependency() {
@@ -50,6 +53,7 @@ class PackageRelationsTest extends MachineStory {
     }
 
     /** dpkg stops corosync for a moment here, which is why the preinst cannot be the only guard. */
+    @Test
     @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(3)
     void thePreinstRefusesWhenDpkgIsForced() {
@@ -62,6 +66,7 @@ class PackageRelationsTest extends MachineStory {
         assertThat(one.output(SERVICES)).doesNotContainPattern("ActiveState=(?!active)");
     }
 
+    @Test
     @Step(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(4)
     void itReplacesDebiansCorosyncAndAnEarlierRelease() {

@@ -6,10 +6,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A running cluster of Debian's corosync and Pacemaker moves to the package and back, one machine after the other. */
 @Tag("soak")
 class PackageSwapTest extends MachineStory {
+    private static final String TO_THE_PACKAGE = "apt-get install -y /media/quorate.deb && corosync -v | grep Quorate && ! systemctl is-active pve-cluster";
+
     void debiansCluster() {
         String nodes = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> "node {\nname: pvhp%1$d\nnodeid: %1$d\nring0_addr: 10.77.0.%1$d\n}\n".formatted(id))
@@ -29,25 +32,28 @@ class PackageSwapTest extends MachineStory {
 
     void clusterOnThePackage() {
         debiansCluster();
-        itMovesToThePackage();
+        onEach(TO_THE_PACKAGE);
     }
 
+    @Test
     @Step(from = "debiansCluster", to = "clusterOnThePackage")
     @Order(1)
     void itMovesToThePackage() {
         onEach(
-                "apt-get install -y /media/quorate.deb && corosync -v | grep Quorate && ! systemctl is-active pve-cluster");
+                TO_THE_PACKAGE);
         three.output(
                 "dpkg --purge corosync; test -s /etc/corosync/corosync.conf && test -s /etc/corosync/authkey && systemctl enable corosync && systemctl restart corosync");
         awaitAll();
     }
 
+    @Test
     @Step(from = "clusterOnThePackage", to = "clusterOnThePackage")
     @Order(2)
     void thePackageIsInstalledOverItself() {
         onEach("dpkg -i /media/quorate.deb");
     }
 
+    @Test
     @Step(from = "clusterOnThePackage")
     @Order(3)
     void itMovesBack() {

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 
 /** From three bare machines to a cluster, and what its first days bring. */
 class ThreeMachinesTest extends MachineStory {
     private static final String CLASSIC = "PVECM_CLASSIC=1 ";
 
+    @Test
     @Step(from = "bare", to = "installed")
     @Order(1)
     void thePackageInstallsWhereNoJavaIs() throws IOException {
@@ -42,6 +44,7 @@ class ThreeMachinesTest extends MachineStory {
         assertThat(refused(one, "setpriv --reuid nobody pvecm status")).isEqualTo("please run as root\n");
     }
 
+    @Test
     @Step(from = "installed", to = "installed")
     @Order(2)
     void aMachineAloneAnswersAsRecorded() throws IOException {
@@ -52,6 +55,7 @@ class ThreeMachinesTest extends MachineStory {
                 .allSatisfy(command -> command.replay(room, ""));
     }
 
+    @Test
     @Step(from = "installed", to = "twoNodes")
     @Order(3)
     void theOriginalsWayIsAsRecorded() throws IOException {
@@ -91,6 +95,7 @@ class ThreeMachinesTest extends MachineStory {
         assertOneCluster(one, two);
     }
 
+    @Test
     @Step(from = "twoNodes", to = "oneNode")
     @Order(4)
     void aRemovedNodeKeepsNoKeysIsToldWhyAndIsCleanedByOneCommand() {
@@ -106,6 +111,7 @@ class ThreeMachinesTest extends MachineStory {
                 .isEqualTo("/etc/corosync:\n\n/etc/pve/nodes:\npvhp2\n");
     }
 
+    @Test
     @Step(from = "oneNode", to = "oneNode")
     @Order(5)
     void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
@@ -149,6 +155,7 @@ class ThreeMachinesTest extends MachineStory {
                         .contains("backup old"));
     }
 
+    @Test
     @Step(from = "oneNode", to = "threeNodes")
     @Order(6)
     void twoJoinAndTheFirstNeverLosesItsQuorum() throws IOException {
@@ -166,6 +173,7 @@ class ThreeMachinesTest extends MachineStory {
         assertInTheManual(one.output("pvecm status"));
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(7)
     void theKeyIsForNobodyWithoutALogin() throws IOException {
@@ -215,6 +223,7 @@ class ThreeMachinesTest extends MachineStory {
                 .containsExactly("10.77.0.1", "10.77.1.1", "127.0.0.1");
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(8)
     void rootIsNotLockedOutWithoutTheFileSystem() {
@@ -229,6 +238,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     /** The daemon's own watcher sends the notice, or ExecStopPost= if systemd has killed the watcher, too. */
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(9)
     void aCrashIsAnnouncedAndSystemdRestartsTheDaemon() {
@@ -248,6 +258,7 @@ class ThreeMachinesTest extends MachineStory {
         assertOneCluster(one, two, three);
     }
 
+    @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(10)
     void theLastOneWritesWhenItIsToldAndTheOthersComeBackByThemselves() throws IOException {
@@ -275,6 +286,7 @@ class ThreeMachinesTest extends MachineStory {
         three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'took version'");
     }
 
+    @Test
     @Step(from = "threeNodes", to = "twoNodesWithADevice")
     @Order(11)
     void twoNodesWithAQuorumDeviceOutliveEitherOfThem() throws IOException {
@@ -297,6 +309,7 @@ class ThreeMachinesTest extends MachineStory {
         two.await(BOTH_VOTE);
     }
 
+    @Test
     @Step(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
     @Order(12)
     void theQuorumDeviceIsRemoved() {
