@@ -277,7 +277,7 @@ class ThreeMachinesTest extends MachineStory {
         two.powerOn();
         two.awaitBoot();
         one.await("corosync-quorumtool -s | grep -q '^Expected votes: *3$'");
-        // an engine whose file system is not in the group yet would reload its old file, and stay with it
+        // Only the third machine is to miss this change; ConfigurationChangeTest covers a node that misses just the reload.
         two.await("test -e /etc/pve/corosync.conf.new");
         one.output("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf");
         three.powerOn();
