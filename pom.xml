@@ -131,6 +131,8 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+      <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version>
@@ -188,15 +190,9 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-exports,-missing-explicit-ctor,-serial,-restricted</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:EscapedEntity:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:UnnecessaryParentheses:OFF -Xep:NarrowCalculation:OFF -Xep:IntLongMath:OFF -Xep:LabelledBreakTarget:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:BooleanLiteral:OFF -Xep:EffectivelyPrivate:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:UnusedVariable:ERROR</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
+          <!-- Error Prone and NullAway run once for all modules, in ErrorProneTest of tests/architecture. -->
+          <proc>none</proc>
         </configuration>
         <executions>
           <execution>
@@ -240,10 +236,9 @@
   </build>
 
   <profiles>
-    <!-- For a first look, and for who wants the artifacts: neither tests nor lint nor the checkers behind it, which take two thirds of a
-         build; but jars of sources and Javadoc. In folders of its own, so that a build with them compiles everything itself.
-         .mvn/jvm.config says false, along with what the checkers need of the compiler: a build inside another, which does not read
-         that file, is unchecked. -->
+    <!-- For a first look, and for those who want the artifacts: no tests, formatter or lint, but jars of sources and Javadoc. It builds in
+         folders of its own, so that a checked build compiles everything itself. .mvn/jvm.config turns it off, and opens the compiler for
+         the formatter. A build inside another project does not read that file, and so is unchecked. -->
     <profile>
       <id>unchecked</id>
       <activation><property><name>unchecked</name><value>!false</value></property></activation>
@@ -258,8 +253,6 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
-              <proc>none</proc>
             </configuration>
           </plugin>
           <plugin>

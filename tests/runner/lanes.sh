@@ -94,8 +94,9 @@ use_package() {
 }
 
 run_lanes() {
-    start unit lane unit 0 1 '' '^(platform|api|daemons|ops)/|^tests/(architecture|bench)$'
+    start unit lane unit 0 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
     start core lane core 19 2 '' '^core/'
+    start architecture lane architecture 19 1 '' '^tests/architecture$'
     # A single class is quicker without the package, or makes it itself.
     if [ -n "${selected[tests/system]:-}" ] && [ "$mode" != test ] && command -v dpkg-deb >/dev/null; then
         use_package || failed_steps+=(package)

@@ -103,5 +103,6 @@ select_changed() {
         [ -z "$path" ] || select_for_change "$path"
     done <<<"$changed"
     select_modules tests/architecture
+    maven_options+=("-Dquorate.modules=$(joined "${!selected[@]}")")
     echo "check: the changes since $(git rev-parse --short "$base") affect $(printf '%s\n' "${!selected[@]}" | sort | xargs)"
 }
