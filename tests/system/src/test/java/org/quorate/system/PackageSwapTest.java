@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** A running cluster of Debian's corosync and Pacemaker moves to the package and back, one machine after the other. */
 @Tag("soak")
 class PackageSwapTest extends MachineStory {
-    private static final String TO_THE_PACKAGE = "apt-get install -y /media/quorate.deb && corosync -v | grep Quorate && ! systemctl is-active pve-cluster";
+    private static final String TO_THE_PACKAGE =
+            "apt-get install -y /media/quorate.deb && corosync -v | grep Quorate && ! systemctl is-active pve-cluster";
 
     void debiansCluster() {
         String nodes = IntStream.rangeClosed(1, 3)
@@ -39,8 +40,7 @@ class PackageSwapTest extends MachineStory {
     @Step(from = "debiansCluster", to = "clusterOnThePackage")
     @Order(1)
     void itMovesToThePackage() {
-        onEach(
-                TO_THE_PACKAGE);
+        onEach(TO_THE_PACKAGE);
         three.output(
                 "dpkg --purge corosync; test -s /etc/corosync/corosync.conf && test -s /etc/corosync/authkey && systemctl enable corosync && systemctl restart corosync");
         awaitAll();
