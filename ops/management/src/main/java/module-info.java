@@ -9,7 +9,7 @@ module org.quorate.management {
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
-    // Only the processes that issue certificates have these modules; the launcher adds them.
+    // These are modules only for the compiler. The launcher puts them on the class path of the processes that issue certificates.
     requires static org.bouncycastle.pkix;
     requires static org.bouncycastle.provider;
 

@@ -20,7 +20,7 @@ class ThreeMachinesTest extends MachineStory {
     @Step(from = "bare", to = "installed")
     @Order(1)
     void thePackageInstallsWhereNoJavaIs() throws IOException {
-        assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(100_000_000);
+        assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(80_000_000);
         three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
         MachineRoom.inParallel(room.all(), MachineRoom::install);
         assertThat(refused(three, "pvecm create lab"))

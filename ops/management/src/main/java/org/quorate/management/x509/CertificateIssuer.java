@@ -49,6 +49,10 @@ import org.quorate.base.IpAddress;
  * in the same order (spec 70 §1.9). Each method throws a {@link GeneralSecurityException} if the signing key is not of RSA, EC or EdDSA.
  */
 public final class CertificateIssuer {
+    static {
+        BouncyCastle.allowAccess();
+    }
+
     /** The organization in the name of every CA that Proxmox or Quorate has generated. */
     public static final String CA_ORGANIZATION = "PVE Cluster Manager CA";
 

@@ -23,6 +23,10 @@ import org.bouncycastle.math.ec.FixedPointCombMultiplier;
  * exceptions, which every method here turns into an {@link IOException}.
  */
 final class KeyEncodings {
+    static {
+        BouncyCastle.allowAccess();
+    }
+
     private KeyEncodings() {}
 
     static byte[] pkcs8OfPkcs1(byte[] der) throws IOException {
