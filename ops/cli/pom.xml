@@ -24,8 +24,8 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <!-- not of the commands: so that applications find it beside the other jars -->
-    <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-embedded</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>

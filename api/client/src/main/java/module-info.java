@@ -22,6 +22,10 @@ module org.quorate.client {
             org.quorate.pmxcfs,
             org.quorate.qdevice.daemons,
             org.quorate.testkit;
+    exports org.quorate.client.oneshot to
+            org.quorate.tools;
+    exports org.quorate.client.request to
+            org.quorate.tools;
 
     uses org.quorate.client.DaemonConnector;
 

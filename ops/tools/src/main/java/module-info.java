@@ -4,6 +4,7 @@ module org.quorate.tools {
     requires transitive org.quorate.config;
     requires transitive org.quorate.daemon;
     requires transitive org.quorate.engine;
+    requires transitive org.quorate.client;
     requires org.quorate.host;
     requires org.quorate.ipc;
     requires org.quorate.posix;

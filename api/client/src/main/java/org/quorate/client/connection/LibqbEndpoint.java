@@ -1,7 +1,7 @@
 package org.quorate.client.connection;
 
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.AccessDeniedException;
 import org.quorate.client.ClusterUnavailableException;
@@ -10,13 +10,10 @@ import org.quorate.ipc.libqb.IpcSettings;
 import org.quorate.ipc.libqb.SocketFiles;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.local.PeerCredentials;
-import org.quorate.posix.process.Accounts;
 
 /** The daemon of this machine, by the sockets its C libraries use as well. */
 public final class LibqbEndpoint implements Endpoint {
-    private static final int ROOT = 0;
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(10);
 
     private final Duration patience;
     private final @Nullable String directory;
@@ -50,26 +47,19 @@ public final class LibqbEndpoint implements Endpoint {
     @Override
     public ServiceConnection connect(Service service) {
         String sockets = directory == null ? SocketFiles.directory() : directory;
-        long start = System.nanoTime();
-        while (true) {
-            try {
-                return new LibqbConnection(
-                        checked(IpcClient.connect(service.socket(), IpcSettings.CLIENT_BUFFER_BYTES, sockets)));
-            } catch (PosixException e) {
-                if (e.errno() != Errno.EAGAIN || System.nanoTime() - start > patience.toNanos()) {
-                    throw failure(service, sockets, e);
-                }
-                LockSupport.parkNanos(PAUSE.toNanos());
-            }
+        try {
+            return new LibqbConnection(checked(
+                    LibqbSockets.connect(service, sockets, IpcSettings.CLIENT_BUFFER_BYTES, patience, SETUP_TIMEOUT)));
+        } catch (PosixException e) {
+            throw failure(service, sockets, e);
         }
     }
 
     private IpcClient checked(IpcClient connected) {
-        PeerCredentials server = connected.server();
-        if (onlyTrusted && server != null && server.uid() != ROOT && server.uid() != Accounts.effectiveUser()) {
+        Optional<String> owner = onlyTrusted ? LibqbSockets.untrustedOwner(connected) : Optional.empty();
+        if (owner.isPresent()) {
             connected.close();
-            throw new ClusterUnavailableException("the daemon with the machine's names belongs to user "
-                    + Integer.toUnsignedString(server.uid()) + ", neither to root nor to this user");
+            throw new ClusterUnavailableException("the daemon with the machine's names belongs to " + owner.get());
         }
         return connected;
     }

@@ -1,4 +1,4 @@
-package org.quorate.tools.libqb;
+package org.quorate.client.oneshot;
 
 import java.util.List;
 

@@ -1,142 +1,126 @@
-package org.quorate.tools.libqb;
+package org.quorate.client.oneshot;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
-import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.client.connection.LibqbSockets;
+import org.quorate.client.connection.Service;
+import org.quorate.client.request.Calls;
+import org.quorate.client.request.Decoder;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.message.Message;
 import org.quorate.ipc.message.MessageHeader;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.local.PeerCredentials;
-import org.quorate.posix.process.Accounts;
 
 /**
- * A connection to one service, with a deadline on every call. Unlike a session of the module {@code client} it never connects again and
- * starts no thread unless events are wanted: a tool has to end with the daemon, and to start quickly.
+ * A connection to one service, with a timeout on every call. It never reconnects, and it starts a thread only if events are wanted,
+ * because a tool has to exit with the daemon and to start quickly.
  */
-final class ServiceChannel implements AutoCloseable {
+final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseable {
     /** Holds the longest message, the event of two values of a map. The libraries' MiB costs the daemon milliseconds to set up. */
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private static final long PAUSE_NANOS = 20_000_000;
-    private static final int ROOT = 0;
 
-    private final String service;
+    private final Service service;
+    private final Duration timeout;
+    private final Failures<E> failures;
     private final IpcClient client;
-    private final Duration budget;
     private final byte[] answer = new byte[BUFFER_BYTES];
     private @Nullable Thread reader;
     private volatile boolean closed;
 
-    @FunctionalInterface
-    interface Decoder<T> {
-        @Nullable
-        T decode(byte[] buffer, int offset, int length);
-    }
-
-    @FunctionalInterface
-    interface Listener<T> {
-        void on(T event) throws ClusterAccessException;
-    }
-
-    private ServiceChannel(String service, IpcClient client, Duration budget) {
+    /** @param directory the directory of the sockets; {@code null} for abstract names */
+    OneShotSession(Service service, @Nullable String directory, Duration timeout, Failures<E> failures) throws E {
         this.service = service;
-        this.client = client;
-        this.budget = budget;
-    }
-
-    /** @param directory of the sockets; {@code null} for abstract names */
-    static ServiceChannel open(String service, @Nullable String directory, Duration budget)
-            throws ClusterAccessException {
-        long start = System.nanoTime();
-        while (true) {
-            try {
-                return new ServiceChannel(
-                        service, trusted(IpcClient.connect(service, BUFFER_BYTES, directory, budget)), budget);
-            } catch (PosixException refused) {
-                if (refused.errno() != Errno.EAGAIN || !pause(start, budget)) {
-                    throw failure(service, refused.errno(), budget);
-                }
-            }
+        this.timeout = timeout;
+        this.failures = failures;
+        try {
+            client = LibqbSockets.connect(service, directory, BUFFER_BYTES, timeout, timeout);
+        } catch (PosixException refused) {
+            throw failure(refused.errno());
         }
-    }
-
-    /** While no daemon runs, any user may take the names of its sockets and claim a quorum. */
-    private static IpcClient trusted(IpcClient client) throws ClusterAccessException {
-        PeerCredentials server = client.server();
-        if (server != null && server.uid() != ROOT && server.uid() != Accounts.effectiveUser()) {
+        Optional<String> owner = LibqbSockets.untrustedOwner(client);
+        if (owner.isPresent()) {
             client.close();
-            throw new ClusterAccessException(
-                    StatusCode.SECURITY,
-                    "the daemon belongs to user " + Integer.toUnsignedString(server.uid())
-                            + ", neither to root nor to this user");
+            throw failure(StatusCode.SECURITY, "the daemon belongs to " + owner.get(), null);
         }
-        return client;
     }
 
-    /** Whether there is time for another try. */
-    private static boolean pause(long start, Duration budget) {
-        LockSupport.parkNanos(PAUSE_NANOS);
-        return System.nanoTime() - start < budget.toNanos();
+    @Override
+    public E failure(StatusCode status, String message, @Nullable Throwable cause) {
+        return failures.create(status, message, cause);
     }
 
-    private static ClusterAccessException failure(String service, int errno, Duration budget) {
+    private E failure(int errno) {
         return switch (errno) {
             case Errno.EACCES, Errno.EPERM ->
-                new ClusterAccessException(
-                        StatusCode.ACCESS, "the daemon does not serve this user: see section uidgid of corosync.conf");
-            case Errno.EAGAIN -> new ClusterAccessException(StatusCode.TRY_AGAIN, "the daemon is starting, or busy");
+                failure(
+                        StatusCode.ACCESS,
+                        "the daemon does not serve this user: see section uidgid of corosync.conf",
+                        null);
+            case Errno.EAGAIN -> failure(StatusCode.TRY_AGAIN, "the daemon is starting, or busy", null);
             case Errno.ETIMEDOUT ->
-                new ClusterAccessException(
-                        StatusCode.TIMEOUT, "the daemon did not answer within " + budget.toMillis() + " ms");
+                failure(StatusCode.TIMEOUT, "the daemon did not answer within " + timeout.toMillis() + " ms", null);
             default -> {
                 PosixException cause = new PosixException("service " + service, errno);
-                yield new ClusterAccessException(StatusCode.LIBRARY, String.valueOf(cause.getMessage()), cause);
+                yield failure(StatusCode.LIBRARY, String.valueOf(cause.getMessage()), cause);
             }
         };
     }
 
-    /** 0 if the kernel did not tell. */
+    @Override
+    public boolean outlivesFailures() {
+        return false;
+    }
+
+    /** Returns 0 if the kernel has not reported it. */
     long serverPid() {
         PeerCredentials server = client.server();
         return server == null ? 0 : server.pid();
     }
 
-    void call(Message request) throws ClusterAccessException {
-        call(request, (buffer, offset, length) -> true);
+    @Override
+    public synchronized <T> T call(String what, Message request, Decoder<T> decoder) throws E {
+        return accepted(decoder, exchange(request));
     }
 
-    synchronized <T> T call(Message request, Decoder<T> decoder) throws ClusterAccessException {
+    @Override
+    public synchronized <T> Optional<T> callUnless(StatusCode absent, String what, Message request, Decoder<T> decoder)
+            throws E {
+        int length = exchange(request);
+        return status(length) == absent ? Optional.empty() : Optional.of(accepted(decoder, length));
+    }
+
+    /** Is an ordinary call, because this mode never repeats a request that is answered with "busy". */
+    @Override
+    public void callOnce(String what, Message request) throws E {
+        call(what, request);
+    }
+
+    /** Returns the length of the response in {@link #answer}. */
+    private int exchange(Message request) throws E {
         byte[] bytes = request.encode();
         long start = System.nanoTime();
         int length;
         do {
-            length = client.call(bytes, bytes.length, answer, budget.toNanos());
-        } while (isPutOff(length) && pause(start, budget));
+            length = client.call(bytes, bytes.length, answer, timeout.toNanos());
+        } while (isPutOff(length) && pause(start));
         if (length < 0) {
-            throw failure(service, -length, budget);
+            throw failure(-length);
         }
-        StatusCode status = status(length);
-        if (status != StatusCode.OK) {
-            throw new ClusterAccessException(status, "service " + service + " answers " + status.csName());
-        }
-        return decoded(decoder, answer, length);
+        return length;
     }
 
-    /** The answer, or {@code null} if it is the refusal that is expected. */
-    <T> @Nullable T callUnless(StatusCode expected, Message request, Decoder<T> decoder) throws ClusterAccessException {
-        try {
-            return call(request, decoder);
-        } catch (ClusterAccessException refused) {
-            if (refused.status() == expected) {
-                return null;
-            }
-            throw refused;
-        }
+    /** Returns whether there is time for another attempt. */
+    private boolean pause(long start) {
+        LockSupport.parkNanos(PAUSE_NANOS);
+        return System.nanoTime() - start < timeout.toNanos();
     }
 
     private boolean isPutOff(int length) {
@@ -154,37 +138,47 @@ final class ServiceChannel implements AutoCloseable {
         return StatusCode.MESSAGE_ERROR;
     }
 
-    private <T> T decoded(Decoder<T> decoder, byte[] buffer, int length) throws ClusterAccessException {
+    private <T> T accepted(Decoder<T> decoder, int length) throws E {
+        StatusCode status = status(length);
+        if (status != StatusCode.OK) {
+            throw failure(status, "service " + service + " answers " + status.csName(), null);
+        }
+        return decoded(decoder, answer, length);
+    }
+
+    private <T> T decoded(Decoder<T> decoder, byte[] buffer, int length) throws E {
         T message = decoder.decode(buffer, 0, length);
         if (message == null) {
-            throw new ClusterAccessException(
-                    StatusCode.MESSAGE_ERROR, "service " + service + " sent " + length + " bytes that make no sense");
+            throw failure(
+                    StatusCode.MESSAGE_ERROR,
+                    "service " + service + " sent " + length + " bytes that make no sense",
+                    null);
         }
         return message;
     }
 
-    /** Waits for an event that a call has asked for; others are passed over. */
-    synchronized <T> T event(int id, Decoder<T> decoder) throws ClusterAccessException {
+    /** Waits for an event that a call has asked for, and skips all others. */
+    synchronized <T> T event(int id, Decoder<T> decoder) throws E {
         long start = System.nanoTime();
         do {
-            T event = next(id, decoder, answer, (int) budget.toMillis());
+            T event = next(id, decoder, answer, (int) timeout.toMillis());
             if (event != null) {
                 return event;
             }
-        } while (System.nanoTime() - start < budget.toNanos());
-        throw failure(service, Errno.ETIMEDOUT, budget);
+        } while (System.nanoTime() - start < timeout.toNanos());
+        throw failure(Errno.ETIMEDOUT);
     }
 
-    private <T> @Nullable T next(int id, Decoder<T> decoder, byte[] buffer, int millis) throws ClusterAccessException {
+    private <T> @Nullable T next(int id, Decoder<T> decoder, byte[] buffer, int millis) throws E {
         int length = client.nextEvent(buffer, millis);
         if (length < 0 && length != -Errno.EAGAIN) {
-            throw failure(service, -length, budget);
+            throw failure(-length);
         }
         return length > 0 && MessageHeader.id(buffer, 0) == id ? decoded(decoder, buffer, length) : null;
     }
 
-    /** Tells the events of one kind, then why there are no more, on a thread of its own. */
-    <T> void listen(int id, Decoder<T> decoder, Listener<T> listener, Consumer<ClusterAccessException> ended) {
+    /** Starts a thread that delivers the events of one kind, and then the reason why there are no more. */
+    <T> void listen(int id, Decoder<T> decoder, EventListener<T, E> listener, Consumer<E> ended) {
         reader = Thread.ofPlatform().daemon().name(service + "-events").start(() -> {
             byte[] buffer = new byte[BUFFER_BYTES];
             try {
@@ -194,9 +188,11 @@ final class ServiceChannel implements AutoCloseable {
                         listener.on(event);
                     }
                 }
-            } catch (ClusterAccessException end) {
+            } catch (RuntimeException bug) {
+                throw bug;
+            } catch (Exception end) {
                 if (!closed) {
-                    ended.accept(end);
+                    ended.accept(failures.type().cast(end));
                 }
             }
         });
@@ -210,8 +206,8 @@ final class ServiceChannel implements AutoCloseable {
         closed = true;
         client.abandon();
         try {
-            // shared memory must not go while it is read
-            if (reader == null || reader.join(budget)) {
+            // Shared memory must not be unmapped while it is read.
+            if (reader == null || reader.join(timeout)) {
                 client.close();
             }
         } catch (InterruptedException stop) {

@@ -1,68 +1,89 @@
-package org.quorate.tools.libqb;
+package org.quorate.client.request;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
+import org.quorate.client.ClusterMap;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.daemon.control.ClusterAccess.CmapMap;
-import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.ipc.message.CmapMessages;
+import org.quorate.ipc.message.Message;
 
-/** One of the daemon's two maps, over a connection of its own (spec 40 §11). */
-public final class RemoteMap {
-    private static final int MAX_KEY_BYTES = 255;
-    private static final int STATISTICS = 1;
-
-    private final ServiceChannel channel;
-
-    RemoteMap(ServiceChannel channel, CmapMap map) throws ClusterAccessException {
-        this.channel = channel;
-        if (map == CmapMap.STATS) {
-            channel.call(new CmapMessages.SetCurrentMap(STATISTICS));
-        }
+/** The requests of the service cmap (spec 40 §11). A key has at most {@link ClusterMap#MAX_KEY_BYTES} bytes. */
+public final class MapRequests<E extends Exception> {
+    /** The two maps of a node. */
+    public enum Which {
+        CONFIGURATION,
+        STATISTICS
     }
 
-    /** The value, or {@code null} if there is no such key. */
-    public @Nullable CmapValue get(String key) throws ClusterAccessException {
-        CmapMessages.GetResponse answer = channel.callUnless(
+    private final Calls<E> calls;
+
+    /** Addresses the configuration map until {@link #select} is called. */
+    public MapRequests(Calls<E> calls) {
+        this.calls = calls;
+    }
+
+    /** Chooses the map of all later requests on this connection. */
+    public void select(Which map) throws E {
+        calls.call("choice of a map", new CmapMessages.SetCurrentMap(map == Which.CONFIGURATION ? 0 : 1));
+    }
+
+    /** Returns the value, or {@code null} if there is no such key. */
+    public @Nullable CmapValue get(String key) throws E {
+        Optional<CmapMessages.GetResponse> answer = calls.callUnless(
                 StatusCode.NOT_EXIST,
+                "reading " + key,
                 new CmapMessages.Get(checked(key), CmapValue.MAX_BYTES + 1),
                 CmapMessages.GetResponse::decode);
-        return answer == null ? null : value(key, answer.type(), answer.value());
+        return answer.isEmpty()
+                ? null
+                : value(key, answer.get().type(), answer.get().value());
     }
 
-    /** The value as it is printed, or {@code absent}. */
-    public String text(String key, String absent) throws ClusterAccessException {
+    /** Returns the value as it is printed, or {@code absent}. */
+    public String text(String key, String absent) throws E {
         CmapValue value = get(key);
         return value == null ? absent : value.text();
     }
 
-    public List<String> keys(String prefix) throws ClusterAccessException {
-        CmapMessages.HandleResponse iteration = channel.call(
-                new CmapMessages.KeyRequest(CmapMessages.ITERATION_INITIALIZE, checked(prefix)),
-                CmapMessages.HandleResponse::decode);
-        CmapMessages.HandleRequest next =
-                new CmapMessages.HandleRequest(CmapMessages.ITERATION_NEXT, iteration.handle());
+    /** Returns the keys with a prefix, in the node's order. */
+    public List<String> keys(String prefix) throws E {
+        String what = "listing " + prefix;
+        long handle = calls.call(
+                        what,
+                        new CmapMessages.KeyRequest(CmapMessages.ITERATION_INITIALIZE, checked(prefix)),
+                        CmapMessages.HandleResponse::decode)
+                .handle();
+        Message next = new CmapMessages.HandleRequest(CmapMessages.ITERATION_NEXT, handle);
         List<String> keys = new ArrayList<>();
-        while (true) {
-            CmapMessages.IterationNextResponse found =
-                    channel.callUnless(StatusCode.NO_SECTIONS, next, CmapMessages.IterationNextResponse::decode);
-            if (found == null) {
-                channel.call(new CmapMessages.HandleRequest(CmapMessages.ITERATION_FINALIZE, iteration.handle()));
-                return keys;
+        boolean complete = false;
+        try {
+            while (!complete) {
+                Optional<CmapMessages.IterationNextResponse> found = calls.callUnless(
+                        StatusCode.NO_SECTIONS, what, next, CmapMessages.IterationNextResponse::decode);
+                if (found.isPresent()) {
+                    keys.add(found.get().key());
+                } else {
+                    complete = true;
+                }
             }
-            keys.add(found.key());
+        } finally {
+            if (complete || calls.outlivesFailures()) {
+                calls.call(what, new CmapMessages.HandleRequest(CmapMessages.ITERATION_FINALIZE, handle));
+            }
         }
+        return keys;
     }
 
-    SortedMap<String, CmapValue> entries(String prefix) throws ClusterAccessException {
+    /** Returns the entries with a prefix. This is no snapshot: a key that is deleted meanwhile is left out. */
+    public SortedMap<String, CmapValue> entries(String prefix) throws E {
         SortedMap<String, CmapValue> entries = new TreeMap<>();
         for (String key : keys(prefix)) {
             CmapValue value = get(key);
@@ -73,37 +94,41 @@ public final class RemoteMap {
         return entries;
     }
 
-    public void set(String key, CmapValue value) throws ClusterAccessException {
-        channel.call(new CmapMessages.Set(checked(key), value.type().number(), value.toBytes()));
+    public void set(String key, CmapValue value) throws E {
+        calls.call(
+                "setting " + key,
+                new CmapMessages.Set(checked(key), value.type().number(), value.toBytes()));
     }
 
-    void delete(String key) throws ClusterAccessException {
-        channel.call(new CmapMessages.KeyRequest(CmapMessages.DELETE, checked(key)));
+    /** Deletes a key. The node refuses with {@link StatusCode#NOT_EXIST} if there is none. */
+    public void delete(String key) throws E {
+        calls.call("deleting " + key, new CmapMessages.KeyRequest(CmapMessages.DELETE, checked(key)));
     }
 
-    /**
-     * Has changes told to the tracker of {@link LibqbAccess#watch}.
-     *
-     * @return what {@link #untrack} takes
-     */
-    public long track(String key, boolean prefix, Cmap.Event... events) throws ClusterAccessException {
+    /** Subscribes this connection to some kinds of change, and returns the handle for {@link #untrack}. */
+    public long track(String key, boolean prefix, Cmap.Event... events) throws E {
+        return track(key, prefix, 0, events);
+    }
+
+    /** Subscribes in the same way. The node repeats {@code instance} in each event of this subscription. */
+    public long track(String key, boolean prefix, long instance, Cmap.Event... events) throws E {
         int bits = prefix ? CmapMessages.TrackAdd.PREFIX : 0;
         for (Cmap.Event event : events) {
             bits |= bit(event);
         }
-        return channel.call(new CmapMessages.TrackAdd(checked(key), bits, 0), CmapMessages.HandleResponse::decode)
+        return calls.call(
+                        "tracking " + key,
+                        new CmapMessages.TrackAdd(checked(key), bits, instance),
+                        CmapMessages.HandleResponse::decode)
                 .handle();
     }
 
-    public void untrack(long handle) throws ClusterAccessException {
-        channel.call(new CmapMessages.HandleRequest(CmapMessages.TRACK_DELETE, handle));
+    public void untrack(String key, long handle) throws E {
+        calls.call("end of tracking " + key, new CmapMessages.HandleRequest(CmapMessages.TRACK_DELETE, handle));
     }
 
-    void listen(Cmap.Tracker tracker, Consumer<ClusterAccessException> ended) {
-        channel.listen(CmapMessages.NOTIFY_EVENT, CmapMessages.Notify::decode, change -> tell(tracker, change), ended);
-    }
-
-    private static void tell(Cmap.Tracker tracker, CmapMessages.Notify change) throws ClusterAccessException {
+    /** Decodes the values of an event and hands them to a tracker. */
+    public void dispatch(CmapMessages.Notify change, Cmap.Tracker tracker) throws E {
         String key = change.key();
         for (Cmap.Event event : Cmap.Event.values()) {
             if (bit(event) == change.event()) {
@@ -124,23 +149,24 @@ public final class RemoteMap {
         };
     }
 
-    private static @Nullable CmapValue value(String key, int type, byte[] bytes) throws ClusterAccessException {
+    private @Nullable CmapValue value(String key, int type, byte[] bytes) throws E {
         if (type == 0) {
             return null;
         }
         try {
             return CmapValue.ofBytes(CmapType.ofNumber(type), bytes);
         } catch (IllegalArgumentException senseless) {
-            throw new ClusterAccessException(
+            throw calls.failure(
                     StatusCode.MESSAGE_ERROR,
                     "the value of " + key + " makes no sense: " + senseless.getMessage(),
                     senseless);
         }
     }
 
-    private static String checked(String key) throws ClusterAccessException {
-        if (key.getBytes(StandardCharsets.UTF_8).length > MAX_KEY_BYTES) {
-            throw new ClusterAccessException(StatusCode.NAME_TOO_LONG, "a key has up to " + MAX_KEY_BYTES + " bytes");
+    private String checked(String key) throws E {
+        if (key.getBytes(StandardCharsets.UTF_8).length > ClusterMap.MAX_KEY_BYTES) {
+            throw calls.failure(
+                    StatusCode.NAME_TOO_LONG, "a key has up to " + ClusterMap.MAX_KEY_BYTES + " bytes", null);
         }
         return key;
     }

@@ -4,26 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.base.StatusCode;
 import org.quorate.client.Administration;
+import org.quorate.client.ClusterException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.PeerLinks;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Service;
-import org.quorate.ipc.message.CfgMessages;
+import org.quorate.client.request.NodeRequests;
 import org.quorate.ipc.message.NodeStatusResponse;
-import org.quorate.ipc.message.PlainRequest;
 
 /** What an operator does (spec 40 §14). */
 final class AdministrationSession implements Administration, AutoCloseable {
-    /** Flags of a shutdown. */
-    private static final int ASK = 0;
-
-    private static final int REGARDLESS = 1;
-
     private final ServiceSession session;
+    private final NodeRequests<ClusterException> requests;
 
     AdministrationSession(Endpoint endpoint, ConnectOptions options) {
         session = new ServiceSession(endpoint, Service.CFG, options, ServiceListener.NONE);
+        requests = new NodeRequests<>(session);
     }
 
     AdministrationSession open() {
@@ -32,19 +29,12 @@ final class AdministrationSession implements Administration, AutoCloseable {
     }
 
     int localNode() {
-        return session.call(
-                        "id of the local node",
-                        new PlainRequest(CfgMessages.LOCAL_GET),
-                        CfgMessages.LocalGetResponse::decode)
-                .nodeId();
+        return requests.localId();
     }
 
     @Override
     public PeerLinks links(int nodeId) {
-        NodeStatusResponse answer = session.call(
-                "links to node " + Integer.toUnsignedString(nodeId),
-                new CfgMessages.NodeStatusGet(nodeId, NodeStatusResponse.VERSION_1),
-                NodeStatusResponse::decode);
+        NodeStatusResponse answer = requests.status(nodeId);
         List<PeerLinks.Link> links = new ArrayList<>();
         for (int number = 0; number < answer.links().size(); number++) {
             NodeStatusResponse.LinkState link = answer.links().get(number);
@@ -58,25 +48,23 @@ final class AdministrationSession implements Administration, AutoCloseable {
 
     @Override
     public void reload() {
-        session.call("reload of the configuration", new PlainRequest(CfgMessages.RELOAD));
+        requests.reload();
     }
 
     @Override
     public void reopenLogs() {
-        session.call("reopening of the log files", new PlainRequest(CfgMessages.REOPEN_LOG_FILES));
+        requests.reopenLogs();
     }
 
     @Override
     public void kill(int nodeId, String reason) {
-        session.call("ending node " + Integer.toUnsignedString(nodeId), new CfgMessages.KillNode(nodeId, reason));
+        requests.kill(nodeId, reason);
     }
 
     @Override
     public boolean shutDown(boolean force) {
         try {
-            session.callOnce(
-                    "shutdown of the local node",
-                    new CfgMessages.NumberRequest(CfgMessages.TRY_SHUTDOWN, force ? REGARDLESS : ASK));
+            requests.shutDown(force);
             return true;
         } catch (RequestRefusedException e) {
             if (e.status() == StatusCode.BUSY) {

@@ -23,6 +23,7 @@ import org.quorate.client.Subscription;
 import org.quorate.client.Votes;
 import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Scheduling;
+import org.quorate.client.request.MapRequests;
 
 /** A cluster by the services of one of its nodes; each is connected to when first asked for. */
 public final class ConnectedCluster implements Cluster {
@@ -153,7 +154,7 @@ public final class ConnectedCluster implements Cluster {
     public ClusterMap configuration() {
         return locked(() -> {
             if (configuration == null) {
-                configuration = opened(() -> new MapSession(endpoint, options, MapSession.Which.CONFIGURATION).open());
+                configuration = opened(() -> new MapSession(endpoint, options, MapRequests.Which.CONFIGURATION).open());
             }
             return configuration;
         });
@@ -163,7 +164,7 @@ public final class ConnectedCluster implements Cluster {
     public ClusterMap statistics() {
         return locked(() -> {
             if (statistics == null) {
-                statistics = opened(() -> new MapSession(endpoint, options, MapSession.Which.STATISTICS).open());
+                statistics = opened(() -> new MapSession(endpoint, options, MapRequests.Which.STATISTICS).open());
             }
             return statistics;
         });

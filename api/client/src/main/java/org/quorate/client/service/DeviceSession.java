@@ -9,6 +9,7 @@ import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Service;
+import org.quorate.client.request.VoteRequests;
 import org.quorate.ipc.message.Message;
 import org.quorate.ipc.message.VotequorumMessages;
 
@@ -83,9 +84,7 @@ public final class DeviceSession {
     /** Takes the vote back, and disconnects. */
     public void unregister() {
         try (session) {
-            session.call(
-                    "Unable to unregister votequorum device",
-                    new VotequorumMessages.DeviceRequest(VotequorumMessages.DEVICE_UNREGISTER, name));
+            new VoteRequests<>(session).unregisterDevice(name);
         }
     }
 }

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -14,10 +13,12 @@ import org.quorate.client.ClusterMap;
 import org.quorate.client.ClusterUnavailableException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.MapListener;
+import org.quorate.client.RequestRefusedException;
 import org.quorate.client.Subscription;
 import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Service;
-import org.quorate.config.cmap.CmapType;
+import org.quorate.client.request.MapRequests;
+import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.ipc.message.CmapMessages;
 import org.slf4j.Logger;
@@ -27,27 +28,16 @@ import org.slf4j.LoggerFactory;
 final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MapSession.class);
 
-    /** The maps by their numbers. */
-    enum Which {
-        CONFIGURATION,
-        STATISTICS;
-
-        int number() {
-            return this == CONFIGURATION ? 0 : 1;
-        }
-    }
-
-    private static final int ALL_CHANGES =
-            CmapMessages.TrackAdd.ADDS | CmapMessages.TrackAdd.MODIFIES | CmapMessages.TrackAdd.DELETES;
-
-    private final Which which;
+    private final MapRequests.Which which;
     private final ServiceSession session;
+    private final MapRequests<ClusterException> requests;
     private final Map<Long, Tracker> trackers = new ConcurrentHashMap<>();
     private final AtomicLong instances = new AtomicLong();
 
-    MapSession(Endpoint endpoint, ConnectOptions options, Which which) {
+    MapSession(Endpoint endpoint, ConnectOptions options, MapRequests.Which which) {
         this.which = which;
         this.session = new ServiceSession(endpoint, Service.CMAP, options, this);
+        this.requests = new MapRequests<>(session);
     }
 
     MapSession open() {
@@ -57,7 +47,7 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
 
     @Override
     public void connected() {
-        session.call("choice of a map", new CmapMessages.SetCurrentMap(which.number()));
+        requests.select(which);
         trackers.forEach((instance, tracker) -> {
             tracker.handle = add(instance, tracker);
             tracker.tell(MapListener::onGap);
@@ -75,13 +65,10 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
         }
         Tracker tracker = trackers.get(event.instance());
         if (tracker != null) {
-            Optional<CmapValue> now = event.event() == CmapMessages.TrackAdd.DELETES
-                    ? Optional.empty()
-                    : Optional.of(value(event.newType(), event.newValue()));
-            Optional<CmapValue> before = event.event() == CmapMessages.TrackAdd.ADDS
-                    ? Optional.empty()
-                    : Optional.of(value(event.oldType(), event.oldValue()));
-            tracker.tell(listener -> listener.onChange(event.key(), now, before));
+            requests.dispatch(
+                    event,
+                    (_, key, now, before) -> tracker.tell(
+                            listener -> listener.onChange(key, Optional.ofNullable(now), Optional.ofNullable(before))));
         }
     }
 
@@ -90,71 +77,38 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
         // told when there is a connection again
     }
 
-    private static CmapValue value(int type, byte[] bytes) {
-        try {
-            return CmapValue.ofBytes(CmapType.ofNumber(type), bytes);
-        } catch (IllegalArgumentException e) {
-            throw new ClusterException("the node sent a value of type " + type + " that makes no sense", e);
-        }
-    }
-
     // ---- keys
 
     @Override
     public Optional<CmapValue> get(String key) {
         checkKey(key);
-        return session.callUnless(
-                        StatusCode.NOT_EXIST,
-                        "reading " + key,
-                        new CmapMessages.Get(key, CmapValue.MAX_BYTES + 1),
-                        CmapMessages.GetResponse::decode)
-                .map(response -> value(response.type(), response.value()));
+        return Optional.ofNullable(requests.get(key));
     }
 
     @Override
     public SortedMap<String, CmapValue> entries(String prefix) {
         checkLength(prefix);
-        long handle = session.call(
-                        "listing " + prefix,
-                        new CmapMessages.KeyRequest(CmapMessages.ITERATION_INITIALIZE, prefix),
-                        CmapMessages.HandleResponse::decode)
-                .handle();
-        SortedMap<String, CmapValue> entries = new TreeMap<>();
-        try {
-            for (Optional<String> key = next(prefix, handle); key.isPresent(); key = next(prefix, handle)) {
-                String found = key.get();
-                get(found).ifPresent(value -> entries.put(found, value));
-            }
-        } finally {
-            session.call("listing " + prefix, new CmapMessages.HandleRequest(CmapMessages.ITERATION_FINALIZE, handle));
-        }
-        return entries;
-    }
-
-    private Optional<String> next(String prefix, long handle) {
-        return session.callUnless(
-                        StatusCode.NO_SECTIONS,
-                        "listing " + prefix,
-                        new CmapMessages.HandleRequest(CmapMessages.ITERATION_NEXT, handle),
-                        CmapMessages.IterationNextResponse::decode)
-                .map(CmapMessages.IterationNextResponse::key);
+        return requests.entries(prefix);
     }
 
     @Override
     public void put(String key, CmapValue value) {
         checkKey(key);
-        session.call("setting " + key, new CmapMessages.Set(key, value.type().number(), value.toBytes()));
+        requests.set(key, value);
     }
 
     @Override
     public boolean remove(String key) {
         checkKey(key);
-        return session.callUnless(
-                        StatusCode.NOT_EXIST,
-                        "deleting " + key,
-                        new CmapMessages.KeyRequest(CmapMessages.DELETE, key),
-                        (buffer, offset, length) -> true)
-                .isPresent();
+        try {
+            requests.delete(key);
+            return true;
+        } catch (RequestRefusedException e) {
+            if (e.status() == StatusCode.NOT_EXIST) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -189,13 +143,13 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
     @Override
     public Subscription track(String key, MapListener listener) {
         checkKey(key);
-        return track(new Tracker(key, ALL_CHANGES, listener));
+        return track(new Tracker(key, false, listener));
     }
 
     @Override
     public Subscription trackPrefix(String prefix, MapListener listener) {
         checkLength(prefix);
-        return track(new Tracker(prefix, ALL_CHANGES | CmapMessages.TrackAdd.PREFIX, listener));
+        return track(new Tracker(prefix, true, listener));
     }
 
     private Subscription track(Tracker tracker) {
@@ -214,11 +168,7 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
     }
 
     private long add(long instance, Tracker tracker) {
-        return session.call(
-                        "tracking " + tracker.key,
-                        new CmapMessages.TrackAdd(tracker.key, tracker.types, instance),
-                        CmapMessages.HandleResponse::decode)
-                .handle();
+        return requests.track(tracker.key, tracker.isPrefix, instance, Cmap.Event.values());
     }
 
     private void untrack(long instance) {
@@ -227,9 +177,7 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
             return;
         }
         try {
-            session.call(
-                    "end of tracking " + tracker.key,
-                    new CmapMessages.HandleRequest(CmapMessages.TRACK_DELETE, tracker.handle));
+            requests.untrack(tracker.key, tracker.handle);
         } catch (ClusterUnavailableException gone) {
             // with the connection the tracking ended
         } catch (ClusterException e) {
@@ -246,13 +194,13 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
 
     private static final class Tracker {
         final String key;
-        final int types;
+        final boolean isPrefix;
         final MapListener listener;
         volatile long handle;
 
-        Tracker(String key, int types, MapListener listener) {
+        Tracker(String key, boolean isPrefix, MapListener listener) {
             this.key = key;
-            this.types = types;
+            this.isPrefix = isPrefix;
             this.listener = listener;
         }
 

@@ -12,6 +12,7 @@ import org.quorate.client.ConnectOptions;
 import org.quorate.client.Quorum;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.connection.Endpoint;
+import org.quorate.client.request.MapRequests;
 import org.quorate.config.cmap.CmapValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +60,7 @@ final class QuorumContinuity {
         ring = now.ring();
         joinCounts = Map.of();
         try {
-            map = new MapSession(endpoint, options, MapSession.Which.CONFIGURATION).open();
+            map = new MapSession(endpoint, options, MapRequests.Which.CONFIGURATION).open();
             votes = new VotesSession(endpoint, options).open();
             joinCounts = readJoinCounts(now.nodes());
         } catch (ClusterException e) {

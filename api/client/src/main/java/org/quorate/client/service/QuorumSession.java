@@ -19,13 +19,11 @@ import org.quorate.client.Subscription;
 import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Scheduling;
 import org.quorate.client.connection.Service;
+import org.quorate.client.request.QuorumRequests;
 import org.quorate.ipc.message.QuorumMessages;
 
 /** Follows quorum (spec 40 §12, model 1). */
 final class QuorumSession implements ServiceListener, AutoCloseable {
-    private static final int MODEL = 1;
-    /** Track flags: how it is, and changes. */
-    private static final int CURRENT_AND_CHANGES = 3;
 
     private final ServiceSession session;
     private final QuorumListeners listeners;
@@ -66,11 +64,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
 
     @Override
     public void connected() {
-        session.call(
-                "choice of the quorum model", new QuorumMessages.NumberRequest(QuorumMessages.MODEL_GET_TYPE, MODEL));
-        session.call(
-                "tracking of quorum",
-                new QuorumMessages.NumberRequest(QuorumMessages.TRACK_START, CURRENT_AND_CHANGES));
+        new QuorumRequests<>(session).track(QuorumRequests.CURRENT | QuorumRequests.CHANGES);
     }
 
     @Override

@@ -20,6 +20,8 @@ import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Scheduling;
 import org.quorate.client.connection.Service;
 import org.quorate.client.connection.ServiceConnection;
+import org.quorate.client.request.Calls;
+import org.quorate.client.request.Decoder;
 import org.quorate.ipc.message.Message;
 import org.quorate.ipc.message.MessageHeader;
 import org.quorate.posix.Errno;
@@ -30,20 +32,13 @@ import org.slf4j.LoggerFactory;
  * A connection to one service that is made again when it is lost. A thread of its own reads events; calls come from any thread, one
  * at a time.
  */
-final class ServiceSession implements AutoCloseable {
+final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceSession.class);
 
     /** Pauses while a node says "try again" or holds back senders. */
     private static final long FIRST_PAUSE_NANOS = 50_000;
 
     private static final long LONGEST_PAUSE_NANOS = 5_000_000;
-
-    /** Decodes a response whose error is OK; {@code null} if it does not hold together. */
-    @FunctionalInterface
-    interface Decoder<T> {
-        @Nullable
-        T decode(byte[] buffer, int offset, int length);
-    }
 
     private final Endpoint endpoint;
     private final Service service;
@@ -230,18 +225,25 @@ final class ServiceSession implements AutoCloseable {
      *
      * @return the response
      */
-    <T> T call(String what, Message request, Decoder<T> decoder) {
+    @Override
+    public <T> T call(String what, Message request, Decoder<T> decoder) {
         byte[] bytes = request.encode();
         return onPlatformThread(() -> callHere(what, bytes, decoder));
     }
 
-    /** As {@link #call}, where nothing but success is of interest. */
-    void call(String what, Message request) {
-        call(what, request, (buffer, offset, length) -> true);
+    @Override
+    public ClusterException failure(StatusCode status, String message, @Nullable Throwable cause) {
+        return new ClusterException(message, cause);
+    }
+
+    @Override
+    public boolean outlivesFailures() {
+        return true;
     }
 
     /** As {@link #call}; nothing if the node answers with this status. */
-    <T> Optional<T> callUnless(StatusCode absent, String what, Message request, Decoder<T> decoder) {
+    @Override
+    public <T> Optional<T> callUnless(StatusCode absent, String what, Message request, Decoder<T> decoder) {
         try {
             return Optional.of(call(what, request, decoder));
         } catch (RequestRefusedException e) {
@@ -253,7 +255,8 @@ final class ServiceSession implements AutoCloseable {
     }
 
     /** Calls once: "busy" is an answer like another. */
-    void callOnce(String what, Message request) {
+    @Override
+    public void callOnce(String what, Message request) {
         byte[] bytes = request.encode();
         StatusCode status = onPlatformThread(() -> {
             calls.lock();

@@ -8,6 +8,7 @@ import org.quorate.client.VoteInfo;
 import org.quorate.client.Votes;
 import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Service;
+import org.quorate.client.request.VoteRequests;
 import org.quorate.ipc.message.VotequorumMessages;
 
 /** Votes (spec 40 §13). */
@@ -15,9 +16,11 @@ final class VotesSession implements Votes, AutoCloseable {
     private static final int LOCAL = 0;
 
     private final ServiceSession session;
+    private final VoteRequests<ClusterException> requests;
 
     VotesSession(Endpoint endpoint, ConnectOptions options) {
         session = new ServiceSession(endpoint, Service.VOTEQUORUM, options, ServiceListener.NONE);
+        requests = new VoteRequests<>(session);
     }
 
     VotesSession open() {
@@ -39,10 +42,7 @@ final class VotesSession implements Votes, AutoCloseable {
     }
 
     private VoteInfo info(String what, int nodeId) {
-        VotequorumMessages.InfoResponse answer = session.call(
-                what,
-                new VotequorumMessages.NumberRequest(VotequorumMessages.GET_INFO, nodeId),
-                VotequorumMessages.InfoResponse::decode);
+        VotequorumMessages.InfoResponse answer = requests.info(nodeId);
         VoteInfo.State[] states = VoteInfo.State.values();
         if (answer.state() < 1 || answer.state() > states.length) {
             throw new ClusterException(what + ": the node is said to be in state " + answer.state());
@@ -74,16 +74,12 @@ final class VotesSession implements Votes, AutoCloseable {
 
     @Override
     public void setExpected(int votes) {
-        session.call(
-                "setting expected votes to " + votes,
-                new VotequorumMessages.NumberRequest(VotequorumMessages.SET_EXPECTED, votes));
+        requests.setExpected(votes);
     }
 
     @Override
     public void set(int nodeId, int votes) {
-        session.call(
-                "setting votes of node " + Integer.toUnsignedString(nodeId) + " to " + votes,
-                new VotequorumMessages.SetVotes(votes, nodeId));
+        requests.set(nodeId, votes);
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.quorate.client.GroupMessage;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.client.Subscription;
+import org.quorate.client.request.MapRequests;
 import org.quorate.ipc.message.CmapMessages;
 import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.Message;
@@ -46,7 +47,7 @@ class ClosingTest {
     private MapSession map() {
         connection = new FakeConnection();
         answer(status(StatusCode.OK));
-        return new MapSession(service -> connection, OPTIONS, MapSession.Which.CONFIGURATION).open();
+        return new MapSession(service -> connection, OPTIONS, MapRequests.Which.CONFIGURATION).open();
     }
 
     private Subscription tracking(MapSession map) {

@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.client.request.MapRequests;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
@@ -15,7 +16,6 @@ import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
 import org.quorate.host.StandardPaths;
 import org.quorate.tools.libqb.LibqbAccess;
-import org.quorate.tools.libqb.RemoteMap;
 import org.quorate.tools.output.RecordedLog;
 
 /** corosync-blackbox (spec 50 §20): of our daemon the flight recorder, of corosync its own black box. */
@@ -82,7 +82,8 @@ public final class Blackbox {
     }
 
     /** Either daemon may be behind these sockets: the file that appears tells which. */
-    private Path trigger(RemoteMap map) throws ClusterAccessException, IOException, InterruptedException {
+    private Path trigger(MapRequests<ClusterAccessException> map)
+            throws ClusterAccessException, IOException, InterruptedException {
         Path directory = Path.of(map.text("system.state_dir", USUAL_DIRECTORY.toString()));
         Dump before = newest(directory);
         long seconds = environment.clock().get().toEpochSecond();

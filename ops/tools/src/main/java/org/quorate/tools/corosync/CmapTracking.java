@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.client.request.MapRequests;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.tools.libqb.LibqbAccess;
-import org.quorate.tools.libqb.RemoteMap;
 
 /**
  * {@code corosync-cmapctl -t} and {@code -T} (spec 50 §16).
@@ -23,7 +23,7 @@ record CmapTracking(ToolEnvironment environment, BiConsumer<String, CmapValue> p
     /** Prints changes until the user or the daemon ends it; returns the exit status. */
     int run(LibqbAccess access, CmapMap which, List<String> keys, boolean prefix) throws ClusterAccessException {
         CompletableFuture<Optional<String>> complaint = new CompletableFuture<>();
-        RemoteMap map = access.watch(
+        MapRequests<ClusterAccessException> map = access.watch(
                 which,
                 this::print,
                 end -> complaint.complete(

@@ -5,8 +5,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.client.oneshot.GroupEntry;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.tools.libqb.GroupEntry;
 import org.quorate.tools.libqb.LibqbAccess;
 
 /** corosync-cpgtool (spec 50 §17). */

@@ -1,20 +1,18 @@
 package org.quorate.tools.libqb;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
-import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.client.oneshot.Failures;
+import org.quorate.client.oneshot.GroupEntry;
+import org.quorate.client.oneshot.OneShotClient;
+import org.quorate.client.request.MapRequests;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
@@ -24,12 +22,7 @@ import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.DaemonInfo;
 import org.quorate.daemon.control.LinkStatus;
 import org.quorate.daemon.control.QuorumStatus;
-import org.quorate.ipc.libqb.SocketFiles;
-import org.quorate.ipc.message.CfgMessages;
-import org.quorate.ipc.message.CpgMessages;
-import org.quorate.ipc.message.PlainRequest;
 import org.quorate.ipc.message.QuorumMessages;
-import org.quorate.services.framework.TrackFlags;
 import org.quorate.services.quorum.QuorumListener;
 import org.quorate.services.report.VoteSummary;
 import org.quorate.services.votequorum.VotequorumInfo;
@@ -39,17 +32,21 @@ import org.quorate.services.votequorum.VotequorumInfo;
  * uidgid}. A service is connected to when it is first needed.
  */
 public final class LibqbAccess implements ClusterAccess {
-    private static final int QUORUM_MODEL = 1;
-    private static final int GROUP_NAMES = 1;
-    private static final int ALL_GROUPS = 3;
-    private static final int SHUTDOWN_ASKING = 0;
-    private static final int SHUTDOWN_REGARDLESS = 1;
+    private static final Failures<ClusterAccessException> FAILURES = new Failures<>() {
+        @Override
+        public Class<ClusterAccessException> type() {
+            return ClusterAccessException.class;
+        }
 
-    private final @Nullable String directory;
-    private final Duration budget;
-    private final Map<String, ServiceChannel> channels = new HashMap<>();
-    private final Map<CmapMap, RemoteMap> maps = new HashMap<>();
-    private final List<ServiceChannel> listening = new ArrayList<>();
+        @Override
+        public ClusterAccessException create(StatusCode status, String message, @Nullable Throwable cause) {
+            return cause == null
+                    ? new ClusterAccessException(status, message)
+                    : new ClusterAccessException(status, message, cause);
+        }
+    };
+
+    private final OneShotClient<ClusterAccessException> client;
     private volatile @Nullable ClusterAccessException trackingEnd;
 
     /** Finds the daemon when it is wanted. */
@@ -58,120 +55,62 @@ public final class LibqbAccess implements ClusterAccess {
         LibqbAccess connect(Duration budget) throws ClusterAccessException;
     }
 
-    private LibqbAccess(@Nullable String directory, Duration budget) {
-        this.directory = directory;
-        this.budget = budget;
+    private LibqbAccess(@Nullable Path directory, Duration budget) {
+        client = new OneShotClient<>(directory, budget, FAILURES);
     }
 
     /** To the daemon that the machine's C programs find. */
     public static LibqbAccess connect(Duration budget) throws ClusterAccessException {
-        return new LibqbAccess(SocketFiles.directory(), budget).connected();
+        return new LibqbAccess(null, budget).connected();
     }
 
     /** To the daemon with these {@code --client-sockets}. */
     public static LibqbAccess connect(Path directory, Duration budget) throws ClusterAccessException {
-        return new LibqbAccess(directory.toString(), budget).connected();
+        return new LibqbAccess(directory, budget).connected();
     }
 
     /** False if the machine surely has no such daemon; much quicker than a try, for which native calls have to be linked. */
     public static boolean mayBeServed() {
-        try {
-            return SocketFiles.directory() != null
-                    || Files.readString(Path.of("/proc/net/unix"), StandardCharsets.ISO_8859_1)
-                            .contains(" @cmap");
-        } catch (IOException hidden) {
-            return true;
-        }
+        return OneShotClient.mayBeServed();
     }
 
     private LibqbAccess connected() throws ClusterAccessException {
-        RemoteMap _ = map(CmapMap.ICMAP);
+        MapRequests<ClusterAccessException> _ = map(CmapMap.ICMAP);
         return this;
     }
 
-    private ServiceChannel channel(String service) throws ClusterAccessException {
-        return channel(service, service);
+    public MapRequests<ClusterAccessException> map(CmapMap map) throws ClusterAccessException {
+        return client.map(which(map));
     }
 
-    private synchronized ServiceChannel channel(String service, String purpose) throws ClusterAccessException {
-        ServiceChannel channel = channels.get(purpose);
-        if (channel == null) {
-            channel = ServiceChannel.open(service, directory, budget);
-            channels.put(purpose, channel);
-        }
-        return channel;
-    }
-
-    private ServiceChannel forEvents(String service) throws ClusterAccessException {
-        ServiceChannel channel = ServiceChannel.open(service, directory, budget);
-        listening.add(channel);
-        return channel;
-    }
-
-    public synchronized RemoteMap map(CmapMap which) throws ClusterAccessException {
-        RemoteMap map = maps.get(which);
-        if (map == null) {
-            map = new RemoteMap(channel("cmap", which.name()), which);
-            maps.put(which, map);
-        }
-        return map;
+    private static MapRequests.Which which(CmapMap map) {
+        return map == CmapMap.STATS ? MapRequests.Which.STATISTICS : MapRequests.Which.CONFIGURATION;
     }
 
     /** The map over a new connection, whose thread tells of the keys that are tracked with it, and of its end. */
-    public RemoteMap watch(CmapMap which, Cmap.Tracker tracker, Consumer<ClusterAccessException> ended)
-            throws ClusterAccessException {
-        RemoteMap map = new RemoteMap(forEvents("cmap"), which);
-        map.listen(tracker, ended);
-        return map;
+    public MapRequests<ClusterAccessException> watch(
+            CmapMap which, Cmap.Tracker tracker, Consumer<ClusterAccessException> ended) throws ClusterAccessException {
+        return client.watchMap(which(which), tracker, ended);
     }
 
     /** Tells whether the node is quorate, now and with every report of the provider. */
     public void watchQuorate(Consumer<Boolean> listener, Consumer<ClusterAccessException> ended)
             throws ClusterAccessException {
-        tracking(forEvents("quorum"), TrackFlags.CHANGES)
-                .listen(
-                        QuorumMessages.QUORUM_V1,
-                        QuorumMessages.QuorumV1::decode,
-                        view -> listener.accept(view.quorate()),
-                        ended);
+        client.watchQuorum(view -> listener.accept(view.quorate()), ended);
     }
 
     public int localNodeId() throws ClusterAccessException {
-        return RemoteNodes.localId(channel("cfg"));
+        return client.nodes().localId();
     }
 
     /** Numeric, in the order of the links. */
     public List<String> addresses(int nodeId) throws ClusterAccessException {
-        return RemoteNodes.addresses(channel("cfg"), nodeId);
+        return client.nodes().addresses(nodeId);
     }
 
     /** All groups of the cluster, in the daemon's order. */
     public List<GroupEntry> groups(boolean namesOnly) throws ClusterAccessException {
-        ServiceChannel cpg = channel("cpg");
-        long handle = cpg.call(
-                        new CpgMessages.IterationInitialize(namesOnly ? GROUP_NAMES : ALL_GROUPS, new byte[0]),
-                        CpgMessages.IterationInitializeResponse::decode)
-                .handle();
-        List<GroupEntry> entries = new ArrayList<>();
-        while (true) {
-            CpgMessages.IterationNextResponse next = cpg.callUnless(
-                    StatusCode.NO_SECTIONS,
-                    new CpgMessages.HandleRequest(CpgMessages.ITERATION_NEXT, handle),
-                    CpgMessages.IterationNextResponse::decode);
-            if (next == null) {
-                cpg.call(new CpgMessages.HandleRequest(CpgMessages.ITERATION_FINALIZE, handle));
-                return entries;
-            }
-            byte[] name = next.group();
-            if (name == null) {
-                throw new ClusterAccessException(StatusCode.MESSAGE_ERROR, "the name of a group is too long");
-            }
-            entries.add(new GroupEntry(
-                    SurrogateEscape.decode(name),
-                    next.pid(),
-                    next.nodeId(),
-                    namesOnly ? List.of() : addresses(next.nodeId())));
-        }
+        return client.groups(namesOnly);
     }
 
     /** These sockets tell neither product nor file. Fails once a tracking has ended, which has no other way to say so. */
@@ -181,29 +120,17 @@ public final class LibqbAccess implements ClusterAccess {
         if (end != null) {
             throw end;
         }
-        return new DaemonInfo("", channel("cfg").serverPid(), localNodeId(), "", false);
+        return new DaemonInfo("", client.serverPid(), localNodeId(), "", false);
     }
 
     @Override
     public QuorumStatus quorumStatus() throws ClusterAccessException {
-        return status(tracking(channel("quorum"), TrackFlags.CURRENT)
-                .event(QuorumMessages.QUORUM_V1, QuorumMessages.QuorumV1::decode));
+        return status(client.quorum());
     }
 
     @Override
     public void quorumTrack(QuorumListener listener) throws ClusterAccessException {
-        tracking(forEvents("quorum"), TrackFlags.CHANGES)
-                .listen(
-                        QuorumMessages.QUORUM_V1,
-                        QuorumMessages.QuorumV1::decode,
-                        view -> listener.onQuorum(status(view)),
-                        end -> trackingEnd = end);
-    }
-
-    private static ServiceChannel tracking(ServiceChannel quorum, int flags) throws ClusterAccessException {
-        quorum.call(new QuorumMessages.NumberRequest(QuorumMessages.MODEL_GET_TYPE, QUORUM_MODEL));
-        quorum.call(new QuorumMessages.NumberRequest(QuorumMessages.TRACK_START, flags));
-        return quorum;
+        client.watchQuorum(view -> listener.onQuorum(status(view)), end -> trackingEnd = end);
     }
 
     private QuorumStatus status(QuorumMessages.QuorumV1 view) throws ClusterAccessException {
@@ -230,11 +157,11 @@ public final class LibqbAccess implements ClusterAccess {
     }
 
     private RemoteNodes nodes() throws ClusterAccessException {
-        return new RemoteNodes(channel("cfg"), map(CmapMap.ICMAP));
+        return new RemoteNodes(client.nodes(), map(CmapMap.ICMAP));
     }
 
     private RemoteVotes votes() throws ClusterAccessException {
-        return new RemoteVotes(channel("votequorum"));
+        return new RemoteVotes(client.votes());
     }
 
     @Override
@@ -279,34 +206,32 @@ public final class LibqbAccess implements ClusterAccess {
 
     @Override
     public void shutdown(boolean force) throws ClusterAccessException {
-        channel("cfg")
-                .call(new CfgMessages.NumberRequest(
-                        CfgMessages.TRY_SHUTDOWN, force ? SHUTDOWN_REGARDLESS : SHUTDOWN_ASKING));
+        client.nodes().shutDown(force);
     }
 
     @Override
     public void reload() throws ClusterAccessException {
-        channel("cfg").call(new PlainRequest(CfgMessages.RELOAD));
+        client.nodes().reload();
     }
 
     @Override
     public void reopenLogs() throws ClusterAccessException {
-        channel("cfg").call(new PlainRequest(CfgMessages.REOPEN_LOG_FILES));
+        client.nodes().reopenLogs();
     }
 
     @Override
     public void kill(int nodeId, String reason) throws ClusterAccessException {
-        channel("cfg").call(new CfgMessages.KillNode(nodeId, reason));
+        client.nodes().kill(nodeId, reason);
     }
 
     @Override
     public void setExpectedVotes(int expectedVotes) throws ClusterAccessException {
-        votes().expect(expectedVotes);
+        client.votes().setExpected(expectedVotes);
     }
 
     @Override
     public void setVotes(int nodeId, int votes) throws ClusterAccessException {
-        votes().set(nodeId, votes);
+        client.votes().set(nodeId, votes);
     }
 
     @Override
@@ -324,7 +249,7 @@ public final class LibqbAccess implements ClusterAccess {
         throw onlyByControlSocket("a simulated fault");
     }
 
-    /** Refused: by these sockets groups are joined with the module {@code client}. */
+    /** Refused: by these sockets groups are joined by the client's reconnecting sessions. */
     @Override
     public CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException {
         throw onlyByControlSocket("a tool that joins a group");
@@ -338,10 +263,6 @@ public final class LibqbAccess implements ClusterAccess {
 
     @Override
     public void close() {
-        // first, for their threads use the others
-        listening.forEach(ServiceChannel::close);
-        synchronized (this) {
-            channels.values().forEach(ServiceChannel::close);
-        }
+        client.close();
     }
 }

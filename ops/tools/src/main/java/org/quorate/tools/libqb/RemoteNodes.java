@@ -5,23 +5,21 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.quorate.base.IpAddress;
-import org.quorate.base.StatusCode;
+import org.quorate.client.request.MapRequests;
+import org.quorate.client.request.NodeRequests;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.LinkStatus;
-import org.quorate.ipc.message.CfgMessages;
 import org.quorate.ipc.message.NodeStatusResponse;
-import org.quorate.ipc.message.PlainRequest;
 
 /** The configured nodes with their names, addresses and links, put together from the node list and the service cfg (spec 40 §14). */
 final class RemoteNodes {
     private static final String ID = "nodeid";
     private static final String KNET = "knet";
 
-    private final ServiceChannel cfg;
-    private final RemoteMap configuration;
+    private final NodeRequests<ClusterAccessException> cfg;
+    private final MapRequests<ClusterAccessException> configuration;
     private final SortedMap<String, CmapValue> list;
 
     /** What the keys of each node begin with. */
@@ -29,10 +27,11 @@ final class RemoteNodes {
 
     private final int localId;
 
-    RemoteNodes(ServiceChannel cfg, RemoteMap configuration) throws ClusterAccessException {
+    RemoteNodes(NodeRequests<ClusterAccessException> cfg, MapRequests<ClusterAccessException> configuration)
+            throws ClusterAccessException {
         this.cfg = cfg;
         this.configuration = configuration;
-        localId = localId(cfg);
+        localId = cfg.localId();
         list = configuration.entries("nodelist.node.");
         list.forEach((key, value) -> {
             if (key.endsWith('.' + ID) && value.type() == CmapType.U32) {
@@ -41,30 +40,13 @@ final class RemoteNodes {
         });
     }
 
-    static int localId(ServiceChannel cfg) throws ClusterAccessException {
-        return cfg.call(new PlainRequest(CfgMessages.LOCAL_GET), CfgMessages.LocalGetResponse::decode)
-                .nodeId();
-    }
-
     int localId() {
         return localId;
     }
 
     /** In the order of the links; none of a node that the daemon does not know. */
-    static List<String> addresses(ServiceChannel cfg, int nodeId) throws ClusterAccessException {
-        CfgMessages.NodeAddressesResponse answer = cfg.callUnless(
-                StatusCode.NOT_EXIST,
-                new CfgMessages.NumberRequest(CfgMessages.GET_NODE_ADDRESSES, nodeId),
-                CfgMessages.NodeAddressesResponse::decode);
-        return answer == null
-                ? List.of()
-                : answer.addresses().stream()
-                        .map(bytes -> IpAddress.ofBytes(bytes).toString())
-                        .toList();
-    }
-
     List<String> addresses(int nodeId) throws ClusterAccessException {
-        return addresses(cfg, nodeId);
+        return cfg.addresses(nodeId);
     }
 
     @Nullable
@@ -78,13 +60,12 @@ final class RemoteNodes {
         return value == null ? null : value.text();
     }
 
-    LinkStatus links(RemoteMap statistics) throws ClusterAccessException {
+    LinkStatus links(MapRequests<ClusterAccessException> statistics) throws ClusterAccessException {
         String transport = configuration.text("totem.transport", KNET);
         List<String> own = addresses(localId);
         List<LinkStatus.Node> nodes = new ArrayList<>();
         for (int id : prefixes.keySet()) {
-            NodeStatusResponse status = cfg.call(
-                    new CfgMessages.NodeStatusGet(id, NodeStatusResponse.VERSION_1), NodeStatusResponse::decode);
+            NodeStatusResponse status = cfg.status(id);
             List<LinkStatus.Link> links = new ArrayList<>();
             for (int number = 0; number < status.links().size(); number++) {
                 NodeStatusResponse.LinkState state = status.links().get(number);
@@ -122,7 +103,8 @@ final class RemoteNodes {
                 number, state.enabled(), state.connected(), false, state.mtu(), "", here, state.source(), -1);
     }
 
-    private long latency(RemoteMap statistics, int nodeId, int link) throws ClusterAccessException {
+    private long latency(MapRequests<ClusterAccessException> statistics, int nodeId, int link)
+            throws ClusterAccessException {
         CmapValue average = nodeId == localId
                 ? null
                 : statistics.get(

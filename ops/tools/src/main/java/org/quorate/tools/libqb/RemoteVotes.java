@@ -3,6 +3,7 @@ package org.quorate.tools.libqb;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.client.request.VoteRequests;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.QuorumStatus.QdeviceFlag;
 import org.quorate.ipc.message.VotequorumMessages;
@@ -10,7 +11,7 @@ import org.quorate.services.votequorum.NodeState;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /** The daemon's service votequorum (spec 40 §13). */
-record RemoteVotes(ServiceChannel channel) {
+record RemoteVotes(VoteRequests<ClusterAccessException> requests) {
     static final String PROVIDER = "corosync_votequorum";
 
     private static final Map<QdeviceFlag, Integer> DEVICE_BITS = Map.of(
@@ -20,9 +21,7 @@ record RemoteVotes(ServiceChannel channel) {
             QdeviceFlag.MASTER_WINS, VotequorumInfo.QDEVICE_MASTER_WINS);
 
     VotequorumInfo ofMember(int nodeId) throws ClusterAccessException {
-        VotequorumMessages.InfoResponse info = channel.call(
-                new VotequorumMessages.NumberRequest(VotequorumMessages.GET_INFO, nodeId),
-                VotequorumMessages.InfoResponse::decode);
+        VotequorumMessages.InfoResponse info = requests.info(nodeId);
         return new VotequorumInfo(
                 nodeId,
                 NodeState.MEMBER,
@@ -46,19 +45,10 @@ record RemoteVotes(ServiceChannel channel) {
         return flags;
     }
 
-    void expect(int votes) throws ClusterAccessException {
-        channel.call(new VotequorumMessages.NumberRequest(VotequorumMessages.SET_EXPECTED, votes));
-    }
-
-    void set(int nodeId, int votes) throws ClusterAccessException {
-        channel.call(new VotequorumMessages.SetVotes(votes, nodeId));
-    }
-
     void unregisterDevice(int localId) throws ClusterAccessException {
         VotequorumInfo local = ofMember(localId);
         if (local.has(VotequorumInfo.QDEVICE_REGISTERED)) {
-            channel.call(
-                    new VotequorumMessages.DeviceRequest(VotequorumMessages.DEVICE_UNREGISTER, local.qdeviceName()));
+            requests.unregisterDevice(local.qdeviceName());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** A daemon, corosync or ours, as tools reach it by the sockets of corosync's libraries (spec 40). */
+/** Adapts the client's one-shot mode to the interface through which tools also use the control socket. */
 @NullMarked
 package org.quorate.tools.libqb;
 

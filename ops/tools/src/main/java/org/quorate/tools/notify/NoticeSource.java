@@ -7,12 +7,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.quorate.client.request.MapRequests;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.tools.libqb.LibqbAccess;
-import org.quorate.tools.libqb.RemoteMap;
 
 /** Makes notices of the daemon's events, and tells them one at a time. */
 public final class NoticeSource {
@@ -28,7 +28,7 @@ public final class NoticeSource {
     private final UnaryOperator<String> names;
     private final Consumer<Notice> listener;
     private final Consumer<String> ended;
-    private final RemoteMap statistics;
+    private final MapRequests<ClusterAccessException> statistics;
 
     /** Statistics tell of new values only key by key. */
     private final Map<String, Long> trackedLinks = new HashMap<>();
@@ -123,7 +123,7 @@ public final class NoticeSource {
     private void untrackLink(String key) throws ClusterAccessException {
         Long handle = trackedLinks.remove(key);
         if (handle != null) {
-            statistics.untrack(handle);
+            statistics.untrack(key, handle);
         }
     }
 

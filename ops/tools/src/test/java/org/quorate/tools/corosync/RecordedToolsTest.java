@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.StatusCode;
+import org.quorate.client.oneshot.GroupEntry;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.tools.libqb.GroupEntry;
 import org.quorate.tools.libqb.LibqbAccess;
 
 /**

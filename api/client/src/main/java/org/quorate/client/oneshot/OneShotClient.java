@@ -1,0 +1,177 @@
+package org.quorate.client.oneshot;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.StatusCode;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.client.connection.Service;
+import org.quorate.client.request.MapRequests;
+import org.quorate.client.request.NodeRequests;
+import org.quorate.client.request.QuorumRequests;
+import org.quorate.client.request.VoteRequests;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.ipc.libqb.SocketFiles;
+import org.quorate.ipc.message.CmapMessages;
+import org.quorate.ipc.message.CpgMessages;
+import org.quorate.ipc.message.QuorumMessages;
+
+/**
+ * The client of a command-line tool. It connects to each service when that is first needed, and only to a daemon of root or this user. Each
+ * subscription has a connection and a thread of its own; nothing else starts a thread.
+ *
+ * @param <E> the exception of all failures, as {@link Failures#create} describes them
+ */
+public final class OneShotClient<E extends Exception> implements AutoCloseable {
+    private static final int GROUP_NAMES = 1;
+    private static final int ALL_GROUPS = 3;
+
+    private final @Nullable String directory;
+    private final Duration timeout;
+    private final Failures<E> failures;
+    private final Map<Service, OneShotSession<E>> services = new HashMap<>();
+    private final Map<MapRequests.Which, MapRequests<E>> maps = new HashMap<>();
+    private final List<OneShotSession<E>> calling = new ArrayList<>();
+    private final List<OneShotSession<E>> listening = new ArrayList<>();
+
+    /**
+     * Does not connect yet.
+     *
+     * @param directory the daemon's {@code --client-sockets}; {@code null} for the daemon that the machine's C programs find
+     * @param timeout the limit for connecting and for each call
+     */
+    public OneShotClient(@Nullable Path directory, Duration timeout, Failures<E> failures) {
+        this.directory = directory == null ? SocketFiles.directory() : directory.toString();
+        this.timeout = timeout;
+        this.failures = failures;
+    }
+
+    /** Returns false if the machine surely has no daemon. This is much quicker than an attempt, which has to link native calls. */
+    public static boolean mayBeServed() {
+        try {
+            return SocketFiles.directory() != null
+                    || Files.readString(Path.of("/proc/net/unix"), StandardCharsets.ISO_8859_1)
+                            .contains(" @cmap");
+        } catch (IOException hidden) {
+            return true;
+        }
+    }
+
+    private OneShotSession<E> open(Service service, List<OneShotSession<E>> owner) throws E {
+        OneShotSession<E> session = new OneShotSession<>(service, directory, timeout, failures);
+        owner.add(session);
+        return session;
+    }
+
+    private synchronized OneShotSession<E> session(Service service) throws E {
+        OneShotSession<E> session = services.get(service);
+        if (session == null) {
+            session = open(service, calling);
+            services.put(service, session);
+        }
+        return session;
+    }
+
+    /** Returns the process ID of the daemon, or 0 if the kernel has not reported it. */
+    public long serverPid() throws E {
+        return session(Service.CFG).serverPid();
+    }
+
+    public NodeRequests<E> nodes() throws E {
+        return new NodeRequests<>(session(Service.CFG));
+    }
+
+    public VoteRequests<E> votes() throws E {
+        return new VoteRequests<>(session(Service.VOTEQUORUM));
+    }
+
+    public synchronized MapRequests<E> map(MapRequests.Which which) throws E {
+        MapRequests<E> map = maps.get(which);
+        if (map == null) {
+            map = selected(open(Service.CMAP, calling), which);
+            maps.put(which, map);
+        }
+        return map;
+    }
+
+    private MapRequests<E> selected(OneShotSession<E> session, MapRequests.Which which) throws E {
+        MapRequests<E> map = new MapRequests<>(session);
+        if (which != MapRequests.Which.CONFIGURATION) {
+            map.select(which);
+        }
+        return map;
+    }
+
+    /** Returns a map on a new connection, whose thread reports the keys that are tracked through it, and then why it has ended. */
+    public MapRequests<E> watchMap(MapRequests.Which which, Cmap.Tracker tracker, Consumer<E> ended) throws E {
+        OneShotSession<E> session = open(Service.CMAP, listening);
+        MapRequests<E> map = selected(session, which);
+        session.listen(
+                CmapMessages.NOTIFY_EVENT, CmapMessages.Notify::decode, change -> map.dispatch(change, tracker), ended);
+        return map;
+    }
+
+    /** Returns the current membership and whether it is quorate. */
+    public QuorumMessages.QuorumV1 quorum() throws E {
+        OneShotSession<E> session = session(Service.QUORUM);
+        new QuorumRequests<>(session).track(QuorumRequests.CURRENT);
+        return session.event(QuorumMessages.QUORUM_V1, QuorumMessages.QuorumV1::decode);
+    }
+
+    /** Reports the quorum now and with every report of the provider, and then why the connection has ended. */
+    public void watchQuorum(EventListener<QuorumMessages.QuorumV1, E> listener, Consumer<E> ended) throws E {
+        OneShotSession<E> session = open(Service.QUORUM, listening);
+        new QuorumRequests<>(session).track(QuorumRequests.CHANGES);
+        session.listen(QuorumMessages.QUORUM_V1, QuorumMessages.QuorumV1::decode, listener, ended);
+    }
+
+    /** Returns all groups of the cluster, in the daemon's order. */
+    public List<GroupEntry> groups(boolean namesOnly) throws E {
+        String what = "listing the groups";
+        OneShotSession<E> cpg = session(Service.CPG);
+        long handle = cpg.call(
+                        what,
+                        new CpgMessages.IterationInitialize(namesOnly ? GROUP_NAMES : ALL_GROUPS, new byte[0]),
+                        CpgMessages.IterationInitializeResponse::decode)
+                .handle();
+        List<GroupEntry> entries = new ArrayList<>();
+        while (true) {
+            CpgMessages.IterationNextResponse next = cpg.callUnless(
+                            StatusCode.NO_SECTIONS,
+                            what,
+                            new CpgMessages.HandleRequest(CpgMessages.ITERATION_NEXT, handle),
+                            CpgMessages.IterationNextResponse::decode)
+                    .orElse(null);
+            if (next == null) {
+                cpg.call(what, new CpgMessages.HandleRequest(CpgMessages.ITERATION_FINALIZE, handle));
+                return entries;
+            }
+            byte[] name = next.group();
+            if (name == null) {
+                throw failures.create(StatusCode.MESSAGE_ERROR, "the name of a group is too long", null);
+            }
+            entries.add(new GroupEntry(
+                    SurrogateEscape.decode(name),
+                    next.pid(),
+                    next.nodeId(),
+                    namesOnly ? List.of() : nodes().addresses(next.nodeId())));
+        }
+    }
+
+    @Override
+    public void close() {
+        // These come first, because their threads use the others.
+        listening.forEach(OneShotSession::close);
+        synchronized (this) {
+            calling.forEach(OneShotSession::close);
+        }
+    }
+}

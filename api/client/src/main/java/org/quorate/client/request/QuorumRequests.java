@@ -1,0 +1,22 @@
+package org.quorate.client.request;
+
+import org.quorate.ipc.message.QuorumMessages;
+
+/** The requests of the service quorum (spec 40 §12). */
+public record QuorumRequests<E extends Exception>(Calls<E> calls) {
+    /** The tracking flag that asks for one event with the current state. */
+    public static final int CURRENT = 1;
+
+    /** The tracking flag that asks for an event now and after each change. */
+    public static final int CHANGES = 2;
+
+    /** The model whose events are {@link QuorumMessages.QuorumV1}. */
+    private static final int MODEL = 1;
+
+    /** Subscribes this connection to events. */
+    public void track(int flags) throws E {
+        calls.call(
+                "choice of the quorum model", new QuorumMessages.NumberRequest(QuorumMessages.MODEL_GET_TYPE, MODEL));
+        calls.call("tracking of quorum", new QuorumMessages.NumberRequest(QuorumMessages.TRACK_START, flags));
+    }
+}
