@@ -13,6 +13,7 @@
   <name>Quorate diagnosis</name>
   <description>What is wrong with a cluster, and what to do: facts, checks, history.</description>
   <dependencies>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>

@@ -1,5 +1,6 @@
 /** What is wrong with a cluster, and what to do: facts, checks, history. */
 module org.quorate.diagnosis {
+    requires transitive org.quorate.base;
     requires org.quorate.host;
     requires org.quorate.posix;
     requires org.quorate.client;

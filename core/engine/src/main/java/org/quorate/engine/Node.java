@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.base.StatusCode;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
 import org.quorate.base.time.Timer;
@@ -382,6 +384,7 @@ public final class Node {
             recorder.input(timers.nowNanos(), new NodeInput.SchedulingGap(epochMillis, gapNanos, thresholdNanos));
             schedulingGaps.add(epochMillis, gapNanos);
             log.log(
+                    EventData.of(EventCode.STALLED).withAmount(gapNanos / 1_000_000),
                     Subsystem.MAIN,
                     Level.WARNING,
                     "Corosync main process was not scheduled (@%d) for %.4f ms (threshold is %.4f ms). "

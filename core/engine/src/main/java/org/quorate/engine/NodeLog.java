@@ -2,6 +2,7 @@ package org.quorate.engine;
 
 import java.util.List;
 import org.quorate.base.IpAddress;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
@@ -25,13 +26,17 @@ final class NodeLog implements Log {
 
     @Override
     public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+        log(EventData.MESSAGE, subsystem, level, template, arguments);
+    }
+
+    @Override
+    public void log(EventData data, Subsystem subsystem, Level level, String template, Object... arguments) {
         if (!outputs.isLogEnabled(subsystem, level)) {
             return;
         }
-        LogEvent event = new LogEvent(timers.nowNanos(), subsystem, level, template, List.of(arguments));
+        LogEvent event = new LogEvent(timers.nowNanos(), subsystem, level, template, List.of(arguments), data);
         // rendered by another thread, later: what it says must not change until then
-        outputs.log(
-                isConstant(arguments) ? event : new LogEvent(event.nanos(), subsystem, level, event.text(), List.of()));
+        outputs.log(isConstant(arguments) ? event : event.withText(event.text()));
     }
 
     private static boolean isConstant(Object[] arguments) {

@@ -1,6 +1,8 @@
 package org.quorate.knet;
 
 import java.util.List;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -160,7 +162,13 @@ final class Heartbeat {
             return;
         }
         if (link.receivedPongs >= link.pongCount) {
-            log.log(Subsystem.KNET, Level.INFO, "rx: host: %d link: %d is up", link.host.id, link.id);
+            log.log(
+                    EventData.of(EventCode.LINK_UP).withNode(link.host.id).withLink(link.id),
+                    Subsystem.KNET,
+                    Level.INFO,
+                    "rx: host: %d link: %d is up",
+                    link.host.id,
+                    link.id);
             comeUp(link);
         } else {
             link.receivedPongs++;
@@ -221,7 +229,13 @@ final class Heartbeat {
         link.heardNanos = timers.nowNanos();
         link.silenceTold = false;
         link.statistics.downCount++;
-        log.log(Subsystem.KNET, Level.INFO, "link: host: %d link: %d is down", link.host.id, link.id);
+        log.log(
+                EventData.of(EventCode.LINK_DOWN).withNode(link.host.id).withLink(link.id),
+                Subsystem.KNET,
+                Level.INFO,
+                "link: host: %d link: %d is down",
+                link.host.id,
+                link.id);
         mtuDiscovery.onLinkLost(link);
         selection.reselect(link.host);
         inquiries.onLinkLost(link);

@@ -1,6 +1,8 @@
 package org.quorate.knet;
 
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -55,7 +57,12 @@ final class LinkSelection {
             log.log(Subsystem.KNET, Level.INFO, "host: host: %d has %d active links", host.id, host.activeCount);
         }
         if (host.activeCount == 0) {
-            log.log(Subsystem.KNET, Level.WARNING, "host: host: %d has no active links", host.id);
+            log.log(
+                    EventData.of(EventCode.NO_ACTIVE_LINKS).withNode(host.id),
+                    Subsystem.KNET,
+                    Level.WARNING,
+                    "host: host: %d has no active links",
+                    host.id);
         }
         boolean reachable = host.activeCount > 0;
         if (host.reachable && !reachable) {

@@ -3,6 +3,8 @@ package org.quorate.knet;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -340,9 +342,18 @@ final class PathMtuDiscovery {
             setValid(link, false);
         } else {
             if (mtu != link.mtu) {
-                info(
+                log.log(
+                        EventData.of(EventCode.MTU_CHANGED)
+                                .withNode(link.host.id)
+                                .withLink(link.id)
+                                .withAmount(mtu),
+                        Subsystem.KNET,
+                        Level.INFO,
                         "pmtud: PMTUD link change for host: %d link: %d from %d to %d",
-                        link.host.id, link.id, link.mtu, mtu);
+                        link.host.id,
+                        link.id,
+                        link.mtu,
+                        mtu);
             }
             link.mtu = mtu;
             debug("pmtud: PMTUD completed for host: %d link: %d current link mtu: %d", link.host.id, link.id, link.mtu);
@@ -398,12 +409,17 @@ final class PathMtuDiscovery {
             return;
         }
         search.misconfigurationReported = true;
+        int mtu = search.reportedKernelMtu > 0 ? search.reportedKernelMtu : search.probe;
         log.log(
+                EventData.of(EventCode.MTU_UNACKNOWLEDGED)
+                        .withNode(link.host.id)
+                        .withLink(link.id)
+                        .withAmount(mtu),
                 Subsystem.KNET,
                 Level.WARNING,
                 "pmtud: possible MTU misconfiguration detected. kernel is reporting MTU: %d bytes for host %d link %d but"
                         + " the other node is not acknowledging packets of this size. ",
-                search.reportedKernelMtu > 0 ? search.reportedKernelMtu : search.probe,
+                mtu,
                 link.host.id,
                 link.id);
         log.log(

@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -84,7 +86,11 @@ final class PeerFaults {
         source.nextReportNanos = now + REPORT_INTERVAL_NANOS;
         int count = source.count;
         source.count = 0;
+        EventData data = fault == Fault.REFUSED
+                ? EventData.of(EventCode.PORT_REFUSED).withSubject(address.toString())
+                : EventData.of(EventCode.PACKETS_DROPPED).withSubject(address + "/" + fault.name());
         log.log(
+                data.withAmount(count),
                 Subsystem.KNET,
                 Level.WARNING,
                 "%s: %d %s",

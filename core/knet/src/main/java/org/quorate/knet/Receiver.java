@@ -2,6 +2,8 @@ package org.quorate.knet;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -112,6 +114,7 @@ final class Receiver {
         if (faults.count(clear ? Fault.CLEAR_TEXT : Fault.AUTHENTICATION, source, port, node)) {
             crypto.logFailure(length);
             log.log(
+                    EventData.of(EventCode.PACKET_UNDECRYPTABLE).withSubject(source.toString()),
                     Subsystem.KNET,
                     Level.ERROR,
                     "rx: Unable to decrypt packet from %s:%d (size %d)!",
@@ -169,7 +172,13 @@ final class Receiver {
         }
         if (accessListsEnabled && !link.peer.isSameAddress(source)) {
             if (faults.count(Fault.WRONG_ADDRESS, source, port, host.id)) {
-                log.log(Subsystem.KNET, Level.WARNING, "rx: Packet rejected from %s:%d", source, port);
+                log.log(
+                        EventData.of(EventCode.PACKET_REJECTED).withSubject(source.toString()),
+                        Subsystem.KNET,
+                        Level.WARNING,
+                        "rx: Packet rejected from %s:%d",
+                        source,
+                        port);
             }
             return null;
         }

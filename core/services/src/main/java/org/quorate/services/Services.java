@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -44,9 +46,6 @@ import org.quorate.totem.TotemListener;
  * (spec 30 §1). Belongs to the node's thread; every call is one input.
  */
 public final class Services implements TotemListener {
-    /** The template of the last log line of a start that fails. */
-    public static final String EXIT_TEMPLATE = "Corosync Cluster Engine exiting with status %d at service.c:356.";
-
     /** Exit status of a node whose services cannot be loaded (spec 30 §1.10). */
     public static final int EXIT_SERVICE_INIT = 20;
 
@@ -149,7 +148,12 @@ public final class Services implements TotemListener {
                     "Service engine '%s' failed to load for reason '%s'",
                     ServiceId.QUORUM.loaderName(),
                     reason.text());
-            log.log(Subsystem.MAIN, Level.ERROR, EXIT_TEMPLATE, EXIT_SERVICE_INIT);
+            log.log(
+                    EventData.of(EventCode.FAILED),
+                    Subsystem.MAIN,
+                    Level.ERROR,
+                    "Corosync Cluster Engine exiting with status %d at service.c:356.",
+                    EXIT_SERVICE_INIT);
             return new StartResult.Failed(ServiceId.QUORUM.loaderName(), reason, EXIT_SERVICE_INIT);
         }
         cmapService.createTriggers();
@@ -185,7 +189,13 @@ public final class Services implements TotemListener {
         cmap.set(prefix + ".ver", CmapValue.u32(0));
         cmap.set("runtime.services." + id.shortName() + ".service_id", CmapValue.u16(id.number()));
         counters.publish(id);
-        log.log(Subsystem.SERV, Level.NOTICE, "Service engine loaded: %s [%d]", id.longName(), id.number());
+        log.log(
+                EventData.of(EventCode.SERVICE_LOADED),
+                Subsystem.SERV,
+                Level.NOTICE,
+                "Service engine loaded: %s [%d]",
+                id.longName(),
+                id.number());
         log.log(
                 Subsystem.MAIN,
                 Level.DEBUG,
@@ -218,6 +228,7 @@ public final class Services implements TotemListener {
         next.stop();
         loaded.remove(next.id());
         log.log(
+                EventData.of(EventCode.SERVICE_UNLOADED),
                 Subsystem.SERV,
                 Level.NOTICE,
                 "Service engine unloaded: %s",
@@ -352,7 +363,11 @@ public final class Services implements TotemListener {
             // the services that were left have agreed, but nobody is to be served any more
             return;
         }
-        log.log(Subsystem.MAIN, Level.NOTICE, "Completed service synchronization, ready to provide service.");
+        log.log(
+                EventData.of(EventCode.SYNC_COMPLETED),
+                Subsystem.MAIN,
+                Level.NOTICE,
+                "Completed service synchronization, ready to provide service.");
         gate.setInSync(false);
         host.onReady(ringId);
     }

@@ -2,6 +2,8 @@ package org.quorate.totem;
 
 import static org.quorate.config.key.TotemKeys.JOIN_MS;
 
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.time.Timers;
 import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
@@ -123,7 +125,10 @@ final class MembershipMessages {
         if (pauses.isStaleInput() && !join.isLeave()) {
             long pauseMs = pauses.takePauseMs();
             if (pauseMs > 0) {
-                log.notice("Process pause detected for %d ms, flushing membership messages.", pauseMs);
+                log.notice(
+                        EventData.of(EventCode.PAUSED).withAmount(pauseMs),
+                        "Process pause detected for %d ms, flushing membership messages.",
+                        pauseMs);
             }
             return;
         }
@@ -175,7 +180,7 @@ final class MembershipMessages {
             return;
         }
         if (mayGatherTentatively() && ring.isInstalledByAll && !ring.failed.contains(nodeId)) {
-            log.departure(nodeId, "has exited, as its machine reports");
+            log.departure(EventCode.NODE_CRASHED, nodeId, "has exited, as its machine reports");
             membership.gatherTentatively(nodeId);
         }
         // Another member's join may have brought the news first.

@@ -4,6 +4,8 @@ import static org.quorate.config.key.TotemKeys.JOIN_MS;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.wire.Endian;
 import org.quorate.totem.queue.MessageBuffer;
 import org.quorate.totem.queue.MessagePool;
@@ -339,7 +341,12 @@ final class Recovery {
     private void logMembershipChange(int[] left, int[] joined) {
         String joinedText = joined.length == 0 ? "" : " joined: " + NodeIds.join(joined, " ");
         String leftText = left.length == 0 ? "" : " left: " + NodeIds.join(left, " ");
-        log.notice("A new membership (%s) was formed. Members%s%s", ring.ringId, joinedText, leftText);
+        log.notice(
+                EventData.ringFormed(ring.ringId.toString(), joined, left),
+                "A new membership (%s) was formed. Members%s%s",
+                ring.ringId,
+                joinedText,
+                leftText);
         NodeSet silent = new NodeSet();
         for (int id : left) {
             if (!ring.leavers.contains(id)) {
@@ -347,7 +354,10 @@ final class Recovery {
             }
         }
         if (!silent.isEmpty()) {
-            log.notice("Failed to receive the leave message. failed: %s", NodeIds.join(silent.toArray(), " "));
+            log.notice(
+                    EventData.of(EventCode.LEAVE_MISSED),
+                    "Failed to receive the leave message. failed: %s",
+                    NodeIds.join(silent.toArray(), " "));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.totem;
 
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.time.Timers;
 import org.quorate.totem.wire.OrfToken;
 
@@ -35,6 +37,6 @@ final class RetransmitLines {
             requested.append("(and ").append(leftOut).append(" lists since the last line)");
             leftOut = 0;
         }
-        log.notice("Retransmit List: %s", requested.toString());
+        log.notice(EventData.of(EventCode.RETRANSMIT_LIST), "Retransmit List: %s", requested.toString());
     }
 }

@@ -6,6 +6,8 @@ import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Log;
 import org.quorate.base.time.Timers;
 import org.quorate.base.wire.Endian;
@@ -240,7 +242,7 @@ public final class Totem implements OrderedSender {
             return;
         }
         if (ring.isInstalledByAll && ring.members.isSuperset(ring.proc.minus(ring.failed))) {
-            log.departure(nodeId, reason);
+            log.departure(EventCode.NODE_EVICTED, nodeId, reason);
             membership.undoTentativeGather();
             if (ring.state == TotemState.RECOVERY) {
                 recovery.breakOff();
@@ -589,9 +591,11 @@ public final class Totem implements OrderedSender {
             case OPERATIONAL -> {
                 log.debug("The token was lost in the OPERATIONAL state.");
                 log.notice(
+                        EventData.of(EventCode.TOKEN_TIMED_OUT),
                         "A processor failed, forming new configuration: token timed out (%dms), waiting %dms for"
                                 + " consensus.",
-                        ring.parameters.get(TOKEN_MS), ring.parameters.get(CONSENSUS_MS));
+                        ring.parameters.get(TOKEN_MS),
+                        ring.parameters.get(CONSENSUS_MS));
                 if (ring.isTentative) {
                     membership.undoTentativeGather();
                 } else {
@@ -629,7 +633,10 @@ public final class Totem implements OrderedSender {
         public void onTokenWarning() {
             long sinceMs = (timers.nowNanos() - stats.lastTokenNanos()) / NANOS_PER_MS;
             if (ring.state == TotemState.OPERATIONAL || ring.state == TotemState.RECOVERY) {
-                log.notice("Token has not been received in %d ms ", sinceMs);
+                log.notice(
+                        EventData.of(EventCode.TOKEN_LATE).withAmount(sinceMs),
+                        "Token has not been received in %d ms ",
+                        sinceMs);
             }
             ringTimers.startTokenWarning();
         }

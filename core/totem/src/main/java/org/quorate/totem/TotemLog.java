@@ -18,6 +18,8 @@ import static org.quorate.config.key.TotemKeys.TOKEN_RETRANSMIT_MS;
 import static org.quorate.config.key.TotemKeys.TOKEN_WARNING_PERCENT;
 import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
 
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -47,8 +49,8 @@ final class TotemLog {
         log.log(Subsystem.TOTEM, Level.WARNING, template, arguments);
     }
 
-    void notice(String template, Object... arguments) {
-        log.log(Subsystem.TOTEM, Level.NOTICE, template, arguments);
+    void notice(EventData data, String template, Object... arguments) {
+        log.log(data, Subsystem.TOTEM, Level.NOTICE, template, arguments);
     }
 
     void debug(String template, Object... arguments) {
@@ -139,7 +141,11 @@ final class TotemLog {
     }
 
     /** @param reason follows the words "node 3" */
-    void departure(int nodeId, String reason) {
-        notice("A processor failed, forming new configuration: node %s %s.", Integer.toUnsignedString(nodeId), reason);
+    void departure(EventCode code, int nodeId, String reason) {
+        notice(
+                EventData.of(code).withNode(nodeId),
+                "A processor failed, forming new configuration: node %s %s.",
+                Integer.toUnsignedString(nodeId),
+                reason);
     }
 }

@@ -10,6 +10,8 @@ import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.Transport;
@@ -253,7 +255,7 @@ public final class Daemon {
         StateDirectory state =
                 new StateDirectory(Path.of(directory), configuration.cluster().localNodeId());
         log.keepHistory(state.path());
-        log.remember("Corosync Cluster Engine " + Version.COROSYNC + " starting up");
+        log.remember(EventData.of(EventCode.STARTED), "Corosync Cluster Engine " + Version.COROSYNC + " starting up");
         // Also with fast_failover: no, because a reload can turn it on. The transport cannot change.
         ExitWatcher exitWatcher = configuration.cluster().transport() == Transport.KNET
                 ? ExitWatcher.start(Path.of(options.pidFile()), log)
@@ -289,7 +291,7 @@ public final class Daemon {
         } catch (IOException e) {
             main(Level.WARNING, "The pid file cannot be removed: %s", String.valueOf(e.getMessage()));
         }
-        main(Level.NOTICE, "Corosync Cluster Engine exiting normally");
+        main(EventCode.STOPPED, Level.NOTICE, "Corosync Cluster Engine exiting normally");
         return status;
     }
 
@@ -306,12 +308,17 @@ public final class Daemon {
     }
 
     private int fail(int shownStatus, String where, int status) {
-        main(Level.ERROR, "Corosync Cluster Engine exiting with status %d at %s.", shownStatus, where);
+        main(
+                EventCode.FAILED,
+                Level.ERROR,
+                "Corosync Cluster Engine exiting with status %d at %s.",
+                shownStatus,
+                where);
         return status;
     }
 
     private void logStart() {
-        main(Level.NOTICE, "Corosync Cluster Engine %s starting up", Version.COROSYNC);
+        main(EventCode.STARTED, Level.NOTICE, "Corosync Cluster Engine %s starting up", Version.COROSYNC);
         main(Level.INFO, "Corosync built-in features: %s", Version.FEATURES);
     }
 
@@ -319,6 +326,10 @@ public final class Daemon {
         for (ConfigurationNotice notice : notices) {
             log.log(notice.subsystem(), notice.level(), "%s", notice.text());
         }
+    }
+
+    private void main(EventCode code, Level level, String template, Object... arguments) {
+        log.log(EventData.of(code), Subsystem.MAIN, level, template, arguments);
     }
 
     private void main(Level level, String template, Object... arguments) {

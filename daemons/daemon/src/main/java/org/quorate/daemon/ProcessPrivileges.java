@@ -1,5 +1,7 @@
 package org.quorate.daemon;
 
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -63,7 +65,8 @@ final class ProcessPrivileges {
             return true;
         } catch (PosixException e) {
             if (loud) {
-                warn("Could not set SCHED_RR at priority %d: %s (%d)", priority, e.errnoText(), e.errno());
+                warnOfMissingPrivilege(
+                        "Could not set SCHED_RR at priority %d: %s (%d)", priority, e.errnoText(), e.errno());
             }
             return false;
         }
@@ -73,7 +76,7 @@ final class ProcessPrivileges {
         try {
             Scheduling.nice(nice);
         } catch (PosixException e) {
-            warn("Could not set priority %d: %s (%d)", nice, e.errnoText(), e.errno());
+            warnOfMissingPrivilege("Could not set priority %d: %s (%d)", nice, e.errnoText(), e.errno());
         }
     }
 
@@ -90,14 +93,20 @@ final class ProcessPrivileges {
         try {
             MemoryLock.unlimit();
         } catch (PosixException e) {
-            warn("Could not increase RLIMIT_MEMLOCK, not locking memory: %s (%d)", e.errnoText(), e.errno());
+            warnOfMissingPrivilege(
+                    "Could not increase RLIMIT_MEMLOCK, not locking memory: %s (%d)", e.errnoText(), e.errno());
             return;
         }
         try {
             MemoryLock.lockAll();
         } catch (PosixException e) {
-            warn("Could not lock memory of service to avoid page faults: %s (%d)", e.errnoText(), e.errno());
+            warnOfMissingPrivilege(
+                    "Could not lock memory of service to avoid page faults: %s (%d)", e.errnoText(), e.errno());
         }
+    }
+
+    private void warnOfMissingPrivilege(String template, Object... arguments) {
+        log.log(EventData.of(EventCode.PRIVILEGE_MISSING), Subsystem.MAIN, Level.WARNING, template, arguments);
     }
 
     private void warn(String template, Object... arguments) {

@@ -3,6 +3,7 @@ package org.quorate.daemon;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.EventCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
@@ -19,7 +20,6 @@ import org.quorate.engine.NodeOutputs;
 import org.quorate.engine.ReloadAnswer;
 import org.quorate.engine.StoredState;
 import org.quorate.runtime.host.SecureRandomSource;
-import org.quorate.services.Services;
 
 /**
  * Starts a node that has neither network nor disk nor clients: what its services refuse, {@code -t} can say. It is over before a real one
@@ -80,7 +80,7 @@ final class StartRehearsal implements NodeOutputs {
     @Override
     public void log(LogEvent event) {
         // whoever asked ends with the last line himself
-        if (event.level().isShownAt(Level.ERROR) && !event.template().equals(Services.EXIT_TEMPLATE)) {
+        if (event.level().isShownAt(Level.ERROR) && event.data().code() != EventCode.FAILED) {
             errors.add(new ConfigurationNotice(NoticeCode.ERROR, event.subsystem(), event.level(), event.text()));
         }
     }

@@ -3,8 +3,10 @@ package org.quorate.daemon;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.runtime.LoopPart;
 
@@ -14,13 +16,13 @@ final class TokenTimes implements LoopPart {
     private static final int LOOKS = 10;
 
     private final Function<String, Map<String, CmapValue>> statistics;
-    private final Consumer<String> history;
+    private final BiConsumer<EventData, String> history;
     private LongSummaryStatistics rotations = new LongSummaryStatistics();
     private long nextNanos = -1;
     private long sentAgain;
 
     /** @param statistics the node's, by a prefix */
-    TokenTimes(Function<String, Map<String, CmapValue>> statistics, Consumer<String> history) {
+    TokenTimes(Function<String, Map<String, CmapValue>> statistics, BiConsumer<EventData, String> history) {
         this.statistics = statistics;
         this.history = history;
     }
@@ -41,9 +43,13 @@ final class TokenTimes implements LoopPart {
         rotations.accept(number(now, "mtt_rx_token"));
         if (rotations.getCount() == LOOKS) {
             long total = number(now, "mcast_retx");
-            history.accept("Token rotation: " + Math.round(rotations.getAverage()) + " ms on average, "
-                    + rotations.getMax() + " ms in the worst minute; " + (total < sentAgain ? total : total - sentAgain)
-                    + " packets were sent again");
+            long averageMs = Math.round(rotations.getAverage());
+            history.accept(
+                    EventData.of(EventCode.TOKEN_TIMES).withAmount(averageMs),
+                    "Token rotation: " + averageMs + " ms on average, "
+                            + rotations.getMax() + " ms in the worst minute; "
+                            + (total < sentAgain ? total : total - sentAgain)
+                            + " packets were sent again");
             sentAgain = total;
             rotations = new LongSummaryStatistics();
         }

@@ -98,6 +98,8 @@ final class DaemonTest {
                     .contains("notice  [MAIN  ] Node was shut down by a signal")
                     .endsWith("notice  [MAIN  ] Corosync Cluster Engine exiting normally\n");
             assertThat(three.file("pid")).doesNotExist();
+            assertThat(Files.readString(three.file("state/history")))
+                    .containsSubsequence(" @started\n", " @ring-formed ", " @quorate\n", " @stopped\n");
             one.awaitLine("[QUORUM] Members[2]: 1 2");
             assertThat(one.stderr()).doesNotContain("A processor failed");
 

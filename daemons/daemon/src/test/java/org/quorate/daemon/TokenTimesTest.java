@@ -20,13 +20,13 @@ class TokenTimesTest {
                         CmapValue.u32(looks.incrementAndGet()),
                         "stats.srp.mcast_retx",
                         CmapValue.u64(3L * looks.get())),
-                history::add);
+                (data, text) -> history.add(data.encode() + ": " + text));
         for (long second = 0; second <= 1200; second++) {
             times.afterInputs(second * 1_000_000_000);
         }
         assertThat(history)
                 .containsExactly(
-                        "Token rotation: 6 ms on average, 10 ms in the worst minute; 30 packets were sent again",
-                        "Token rotation: 16 ms on average, 20 ms in the worst minute; 30 packets were sent again");
+                        "token-times amount=6: Token rotation: 6 ms on average, 10 ms in the worst minute; 30 packets were sent again",
+                        "token-times amount=16: Token rotation: 16 ms on average, 20 ms in the worst minute; 30 packets were sent again");
     }
 }

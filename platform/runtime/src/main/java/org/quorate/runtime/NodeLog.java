@@ -1,6 +1,7 @@
 package org.quorate.runtime;
 
 import java.util.List;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
@@ -14,8 +15,13 @@ public interface NodeLog extends Log {
 
     @Override
     default void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+        log(EventData.MESSAGE, subsystem, level, template, arguments);
+    }
+
+    @Override
+    default void log(EventData data, Subsystem subsystem, Level level, String template, Object... arguments) {
         if (isEnabled(subsystem, level)) {
-            log(new LogEvent(System.nanoTime(), subsystem, level, template, List.of(arguments)));
+            log(new LogEvent(System.nanoTime(), subsystem, level, template, List.of(arguments), data));
         }
     }
 

@@ -13,6 +13,14 @@ public interface Log {
 
     void log(Subsystem subsystem, Level level, String template, Object... arguments);
 
+    /**
+     * Logs a line that programs interpret, so that they need not depend on its text. A log that passes lines on as {@link LogEvent}s
+     * must override this method; the default suits a log that only prints.
+     */
+    default void log(EventData data, Subsystem subsystem, Level level, String template, Object... arguments) {
+        log(subsystem, level, template, arguments);
+    }
+
     /** A log nobody reads. */
     Log NONE = new Log() {
         @Override

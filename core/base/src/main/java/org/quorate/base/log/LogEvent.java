@@ -4,15 +4,25 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One log line as data. The template is the original's text with Java format directives and identifies the kind of event; the
- * arguments carry the figures.
+ * One log line. The template and its arguments make the text for people; programs read only the {@code data}.
  *
  * @param nanos time of the input that caused it, on the node's monotonic clock
  * @param template {@link java.util.Formatter} syntax, without a line end
  */
-public record LogEvent(long nanos, Subsystem subsystem, Level level, String template, List<Object> arguments) {
+public record LogEvent(
+        long nanos, Subsystem subsystem, Level level, String template, List<Object> arguments, EventData data) {
     public LogEvent {
         arguments = List.copyOf(arguments);
+    }
+
+    /** Makes a line without a code of its own. */
+    public LogEvent(long nanos, Subsystem subsystem, Level level, String template, List<Object> arguments) {
+        this(nanos, subsystem, level, template, arguments, EventData.MESSAGE);
+    }
+
+    /** Returns the same event with this complete text. */
+    public LogEvent withText(String text) {
+        return new LogEvent(nanos, subsystem, level, text, List.of(), data);
     }
 
     /** The text of the line without time, level and subsystem. */

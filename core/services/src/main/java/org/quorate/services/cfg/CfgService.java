@@ -7,6 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.StatusCode;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -113,7 +115,13 @@ public final class CfgService implements ServiceEngine {
                 Integer.toUnsignedString(kill.nodeId()),
                 Integer.toUnsignedString(localNodeId));
         if (kill.nodeId() == localNodeId) {
-            log(Level.NOTICE, "Killed by node %s : %s", Integer.toUnsignedString(senderNodeId), kill.printableReason());
+            log.log(
+                    EventData.of(EventCode.KILLED).withNode(senderNodeId),
+                    Subsystem.CFG,
+                    Level.NOTICE,
+                    "Killed by node %s : %s",
+                    Integer.toUnsignedString(senderNodeId),
+                    kill.printableReason());
             host.exitNow(KILLED_STATUS, "cfg.c:566");
         }
     }
@@ -127,7 +135,12 @@ public final class CfgService implements ServiceEngine {
 
     /** §6.2. The keys in progress are reset after a failure too: with them set the node would ignore every later change. */
     private void onReload(int senderNodeId, MessageSource source) {
-        log(Level.NOTICE, "Config reload requested by node %s", Integer.toUnsignedString(senderNodeId));
+        log.log(
+                EventData.of(EventCode.RELOAD_REQUESTED).withNode(senderNodeId),
+                Subsystem.CFG,
+                Level.NOTICE,
+                "Config reload requested by node %s",
+                Integer.toUnsignedString(senderNodeId));
         cmap.set(TOTEM_RELOADING, CmapValue.u8(1));
         cmap.set(RELOADING, CmapValue.u8(1));
         ServiceHost.ReloadResult result = host.reloadConfiguration();

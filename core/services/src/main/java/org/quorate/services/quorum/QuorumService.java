@@ -6,6 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -115,6 +117,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     public void onQuorum(int[] newView, boolean nowQuorate, RingId ringId) {
         if (quorate != nowQuorate) {
             log.log(
+                    EventData.of(nowQuorate ? EventCode.QUORATE : EventCode.NOT_QUORATE),
                     Subsystem.QUORUM,
                     Level.NOTICE,
                     nowQuorate
@@ -237,12 +240,16 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
             String id = ' ' + Integer.toUnsignedString(node);
             if (line.length() + id.length() > LINE_LENGTH) {
                 int room = LINE_LENGTH - line.length();
-                log.log(Subsystem.QUORUM, Level.NOTICE, prefix + line + id.substring(0, room) + '\\');
+                log.log(
+                        EventData.of(EventCode.MEMBER_LIST),
+                        Subsystem.QUORUM,
+                        Level.NOTICE,
+                        prefix + line + id.substring(0, room) + '\\');
                 line.setLength(0);
             }
             line.append(id);
         }
-        log.log(Subsystem.QUORUM, Level.NOTICE, prefix + line);
+        log.log(EventData.of(EventCode.MEMBER_LIST), Subsystem.QUORUM, Level.NOTICE, prefix + line);
     }
 
     private void logNodeListSent(@Nullable QuorumConnection to, int nodes) {

@@ -6,6 +6,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -78,7 +80,12 @@ public final class Watchdog {
     }
 
     private void warnOfTimeout() {
-        warn("Set watchdog_timeout is out of range (%d..%d).", MIN_TIMEOUT_S, MAX_TIMEOUT_S);
+        log.log(
+                Subsystem.WD,
+                Level.WARNING,
+                "Set watchdog_timeout is out of range (%d..%d).",
+                MIN_TIMEOUT_S,
+                MAX_TIMEOUT_S);
     }
 
     // ---- changes by clients
@@ -149,6 +156,6 @@ public final class Watchdog {
     }
 
     private void warn(String template, Object... arguments) {
-        log.log(Subsystem.WD, Level.WARNING, template, arguments);
+        log.log(EventData.of(EventCode.WATCHDOG_STATE), Subsystem.WD, Level.WARNING, template, arguments);
     }
 }

@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
@@ -137,6 +139,9 @@ final class Tally {
         if (settings.waitForAll && waitingForAll) {
             if (totalVotes != us.expectedVotes) {
                 log.log(
+                        EventData.of(EventCode.WAITING_FOR_ALL)
+                                .withAmount(totalVotes)
+                                .withSubject(Integer.toString(us.expectedVotes)),
                         Level.NOTICE,
                         "Waiting for all cluster members. Current votes: %d expected_votes: %d",
                         totalVotes,

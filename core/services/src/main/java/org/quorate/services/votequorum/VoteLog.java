@@ -1,5 +1,6 @@
 package org.quorate.services.votequorum;
 
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
@@ -18,6 +19,10 @@ final class VoteLog {
 
     void log(Level level, String template, Object... arguments) {
         log.log(Subsystem.VOTEQ, level, template, arguments);
+    }
+
+    void log(EventData data, Level level, String template, Object... arguments) {
+        log.log(data, Subsystem.VOTEQ, level, template, arguments);
     }
 
     private boolean isDebugged() {

@@ -9,85 +9,107 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
 
 /**
- * The lines of the log that tell what happened, kept whatever the log's settings are: in {@code history} of the state directory, and the
- * older ones in {@code history.1}. A line is the ms since 1970, the level and the text. One thread writes.
+ * The event history: the log lines that report what happened to a node, kept regardless of the logging configuration. They go to
+ * {@code history} in the state directory, and the older ones to {@code history.1}. One thread writes.
+ *
+ * <p>An entry has two lines, which both begin with the ms since 1970. The first has {@code @} and the {@linkplain EventData#encode()
+ * code and values}, and the second has the level and the text. Releases without codes wrote only the second line and skip the first,
+ * so the file stays readable after a downgrade.
  */
-final class HistoryFile {
-    /** Of each of the two files: some 6000 lines, or five weeks of a node to which nothing happens. */
-    static final int MAX_BYTES = 512 << 10;
+public final class HistoryFile {
+    /** The size of each of the two files: about 6000 entries, or five weeks of a node to which nothing happens. */
+    static final int MAX_BYTES = 768 << 10;
 
     /** A warning that comes again and again is not to push the days before out. */
     private static final long REPEAT_MS = 60_000;
 
     private static final int MAX_REMEMBERED = 256;
     private static final int MAX_TEXT = 1000;
-    private static final Pattern OF_LINKS =
-            Pattern.compile("(link|rx): host: .* is (up|down)|pmtud: PMTUD link change.*");
-    /** Each ring has these, and they say what the line of its membership does. */
-    private static final Pattern NEEDLESS = Pattern.compile(
-            "(Sync (members|joined|left)|Members\\[|Completed service sync|Service engine|Retransmit List|host: host:).*",
-            Pattern.DOTALL);
 
-    private static final Pattern ALWAYS = Pattern.compile(
-            "A (new membership|processor failed).*|This node is within.*|Failed to receive the leave.*");
+    /** What makes two entries repetitions of each other. */
+    private record Identity(EventData data, String text) {}
 
     private final Path file;
-    private final Map<String, Long> lastWrittenMs = new HashMap<>();
+    private final Map<Identity, Long> lastWrittenMs = new HashMap<>();
     private boolean isAtLineStart;
 
-    HistoryFile(Path stateDirectory) {
+    public HistoryFile(Path stateDirectory) {
         this.file = stateDirectory.resolve("history");
     }
 
     /** Whether a line of this kind may be one for it. */
-    static boolean mayWant(Subsystem subsystem, Level level) {
+    public static boolean mayWant(Subsystem subsystem, Level level) {
         return level.isShownAt(subsystem == Subsystem.KNET ? Level.INFO : Level.NOTICE);
     }
 
-    /** Writes the line if it is worth it. */
-    void offer(long wallMillis, LogEvent event) throws IOException {
-        if (!mayWant(event.subsystem(), event.level())) {
-            return;
-        }
-        String text = event.text().strip();
-        boolean isOfLink = OF_LINKS.matcher(text).matches();
-        boolean isWorthIt = isOfLink
-                || (event.level().isShownAt(Level.NOTICE)
-                        && !NEEDLESS.matcher(text).matches());
-        if (isWorthIt && (isOfLink || ALWAYS.matcher(text).matches() || isNew(wallMillis, text))) {
-            write(wallMillis, event.level(), text);
+    /**
+     * Writes an entry if the event belongs in the history, which its code and level decide.
+     *
+     * @param wallMillis when it was logged, in ms since 1970
+     * @throws IOException if the file cannot be written or rotated
+     */
+    public void offer(long wallMillis, LogEvent event) throws IOException {
+        if (mayWant(event.subsystem(), event.level()) && isKept(wallMillis, event)) {
+            write(wallMillis, event);
         }
     }
 
-    /** Counts and times in a text do not make it new; the addresses do. */
-    private boolean isNew(long wallMillis, String text) {
+    private boolean isKept(long wallMillis, LogEvent event) {
+        EventData data = event.data();
+        return switch (data.code()) {
+            case RING_FORMED,
+                    LEAVE_MISSED,
+                    TOKEN_TIMED_OUT,
+                    NODE_CRASHED,
+                    NODE_EVICTED,
+                    QUORATE,
+                    NOT_QUORATE,
+                    LINK_UP,
+                    LINK_DOWN,
+                    MTU_CHANGED -> true;
+            // These accompany every start, ring or link failure, and add nothing to the entry for that.
+            case SERVICE_LOADED, SERVICE_UNLOADED, MEMBER_LIST, SYNC_COMPLETED, RETRANSMIT_LIST, NO_ACTIVE_LINKS ->
+                false;
+            // Another count or duration does not make one of these new, but another node or address does.
+            case STALLED,
+                    PAUSED,
+                    TOKEN_LATE,
+                    TOKEN_TIMES,
+                    WAITING_FOR_ALL,
+                    MTU_UNACKNOWLEDGED,
+                    PACKET_UNDECRYPTABLE,
+                    PACKET_REJECTED,
+                    PACKETS_DROPPED,
+                    PORT_REFUSED -> isNew(wallMillis, new Identity(data.withAmount(0), ""));
+            case MESSAGE, STARTED, STOPPED, FAILED, KILLED, RELOAD_REQUESTED, PRIVILEGE_MISSING, WATCHDOG_STATE ->
+                event.level().isShownAt(Level.NOTICE) && isNew(wallMillis, new Identity(data, event.text()));
+        };
+    }
+
+    private boolean isNew(long wallMillis, Identity identity) {
         lastWrittenMs.values().removeIf(then -> Math.abs(wallMillis - then) >= REPEAT_MS);
-        return lastWrittenMs.size() < MAX_REMEMBERED
-                && lastWrittenMs.putIfAbsent(
-                                text.replaceAll("(?<=size |@|: |in |for )\\d+(\\.\\d+)?(?=[ )])", ""), wallMillis)
-                        == null;
+        return lastWrittenMs.size() < MAX_REMEMBERED && lastWrittenMs.putIfAbsent(identity, wallMillis) == null;
     }
 
-    private void write(long wallMillis, Level level, String text) throws IOException {
+    private void write(long wallMillis, LogEvent event) throws IOException {
         long size = file.toFile().length();
         if (size >= MAX_BYTES) {
             Files.move(file, file.resolveSibling("history.1"), StandardCopyOption.ATOMIC_MOVE);
         }
         // a crash or a full disk may have left half a line
         String begin = isAtLineStart || size == 0 ? "" : "\n";
+        String text = event.text().strip();
         String line = text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("\\R", " ");
+        String entry = wallMillis + " @" + event.data().encode() + '\n' + wallMillis + ' '
+                + event.level().word() + ' ' + line + '\n';
         isAtLineStart = false;
-        Files.write(
-                file,
-                (begin + wallMillis + ' ' + level.word() + ' ' + line + '\n').getBytes(UTF_8),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+        Files.write(file, (begin + entry).getBytes(UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         isAtLineStart = true;
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
@@ -46,7 +47,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
 
         record Keep(HistoryFile history) implements Item {}
 
-        record Remember(long wallMillis, String text) implements Item {}
+        record Remember(long wallMillis, LogEvent event) implements Item {}
 
         record End() implements Item {}
     }
@@ -99,8 +100,9 @@ public final class LogSinks implements NodeLog, AutoCloseable {
     }
 
     /** A line for the history alone. */
-    public void remember(String text) {
-        enqueue(new Item.Remember(System.currentTimeMillis(), text));
+    public void remember(EventData data, String text) {
+        LogEvent event = new LogEvent(0, Subsystem.MAIN, Level.NOTICE, text, List.of(), data);
+        enqueue(new Item.Remember(System.currentTimeMillis(), event));
     }
 
     /** A message from before the logging section was read: syslog only, without subsystem. */
@@ -179,8 +181,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
                 toHistory(line.wallMillis, line.event);
             }
             case Item.Keep keep -> history = keep.history;
-            case Item.Remember line ->
-                toHistory(line.wallMillis, new LogEvent(0, Subsystem.MAIN, Level.NOTICE, line.text, List.of()));
+            case Item.Remember line -> toHistory(line.wallMillis, line.event);
             case Item.Apply apply -> {
                 flush();
                 closeFiles();

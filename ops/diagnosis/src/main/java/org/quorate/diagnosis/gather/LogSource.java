@@ -13,6 +13,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import org.quorate.diagnosis.fact.LogLine;
 import org.quorate.diagnosis.fact.Settings;
+import org.quorate.diagnosis.history.CodedLine;
 import org.quorate.diagnosis.history.LogFormats;
 import org.quorate.host.StandardPaths;
 
@@ -26,11 +27,15 @@ final class LogSource {
     private LogSource() {}
 
     /** The oldest first. */
-    static List<LogLine> read(Site site, Settings settings, boolean isOriginal, Budget budget) throws IOException {
+    static List<CodedLine> read(Site site, Settings settings, boolean isOriginal, Budget budget) throws IOException {
         Path state = site.stateDirectory(settings);
         if (!isOriginal && !Files.notExists(state.resolve("history"))) {
             return LogFormats.history(tail(state.resolve("history.1")) + '\n' + tail(state.resolve("history")));
         }
+        return readLog(site, settings, budget).stream().map(CodedLine::parse).toList();
+    }
+
+    private static List<LogLine> readLog(Site site, Settings settings, Budget budget) throws IOException {
         if (settings.text("logging.to_logfile").equals("yes")
                 && !settings.text("logging.timestamp").equals("off")) {
             return LogFormats.file(

@@ -10,7 +10,6 @@ import org.quorate.diagnosis.fact.Disk;
 import org.quorate.diagnosis.fact.Echo;
 import org.quorate.diagnosis.fact.FilterRule;
 import org.quorate.diagnosis.fact.Link;
-import org.quorate.diagnosis.fact.LogLine;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Program;
 import org.quorate.diagnosis.fact.QuorumDevice;
@@ -19,6 +18,7 @@ import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Tree;
 import org.quorate.diagnosis.fact.Unit;
 import org.quorate.diagnosis.gather.Sources.Asked;
+import org.quorate.diagnosis.history.CodedLine;
 import org.quorate.diagnosis.history.LogReading;
 import org.quorate.host.ProductVersion;
 
@@ -44,7 +44,7 @@ final class NodeProbe {
 
     /** What corosync.conf and the process list say, and the probes that need it. */
     private record SecondStage(
-            Setup setup, Asked<List<Echo>> echoes, Asked<List<LogLine>> journal, Asked<List<Disk>> disks) {}
+            Setup setup, Asked<List<Echo>> echoes, Asked<List<CodedLine>> journal, Asked<List<Disk>> disks) {}
 
     /** The state of the ring and its links, and the probes that look for the cause of a fault there. */
     private record ThirdStage(
@@ -156,7 +156,7 @@ final class NodeProbe {
 
     private NodeFacts collect(FirstStage first, SecondStage second, ThirdStage third) {
         Setup setup = second.setup();
-        List<LogLine> log = (setup.runsCorosync()
+        List<CodedLine> log = (setup.runsCorosync()
                         ? second.journal()
                         : sources.ask(NodeFacts.HISTORY, () -> readLog(setup)))
                 .or(List.of(), whole);
@@ -180,12 +180,12 @@ final class NodeProbe {
                 isMachine ? ProgramSource.machine() : null,
                 first.tree().or(Optional.empty(), whole).orElse(null),
                 third.device().or(Optional.empty(), whole).orElse(null),
-                lastOf(LogReading.events(log), MAX_EVENTS),
-                lastOf(log, LOG_LINES),
+                lastOf(LogReading.ofCoded(log), MAX_EVENTS),
+                lastOf(log, LOG_LINES).stream().map(CodedLine::line).toList(),
                 sources.takeUnknown());
     }
 
-    private List<LogLine> readLog(Setup setup) throws IOException {
+    private List<CodedLine> readLog(Setup setup) throws IOException {
         return LogSource.read(site, setup.written(), setup.runsCorosync(), whole);
     }
 

@@ -4,17 +4,20 @@ import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.base.log.EventData;
 import org.quorate.diagnosis.fact.LogLine;
 
 /** The three forms in which an engine's past is found. Lines of another form, as one that a crash has cut, are left out. */
 public final class LogFormats {
     private static final Pattern HISTORY = Pattern.compile("(\\d{1,18}) ([a-z]+) (.*)");
+    private static final Pattern HISTORY_DATA = Pattern.compile("(\\d{1,18}) @(.*)");
     private static final Pattern FILE = Pattern.compile(
             "([A-Z][a-z]{2} \\d\\d \\d\\d:\\d\\d:\\d\\d)(\\.\\d{3})? \\[\\d+] \\S+ \\S+ ([a-z]+) +\\[[A-Z ]{6}] (.*)");
     private static final Pattern JOURNAL = Pattern.compile("(\\d{1,12})\\.(\\d{3})\\d* \\S+ \\S+: +\\[[A-Z ]{6}] (.*)");
@@ -22,11 +25,28 @@ public final class LogFormats {
 
     private LogFormats() {}
 
-    /** Quorate's file {@code history}: ms since 1970, the level, the text. */
-    public static List<LogLine> history(String text) {
-        return matches(HISTORY, text)
-                .map(line -> new LogLine(Long.parseLong(line.group(1)), line.group(2), line.group(3)))
-                .toList();
+    /**
+     * Reads Quorate's file {@code history}. A line with the level and the text follows a line with its code and values, and both begin
+     * with the same ms since 1970. A text without such a line is from a release without codes, and is parsed. A code that is unknown or
+     * damaged counts as {@link EventData#MESSAGE}.
+     */
+    public static List<CodedLine> history(String text) {
+        List<CodedLine> lines = new ArrayList<>();
+        String previous = "";
+        for (String current : text.lines().toList()) {
+            Matcher message = HISTORY.matcher(current);
+            if (message.matches()) {
+                LogLine line = new LogLine(Long.parseLong(message.group(1)), message.group(2), message.group(3));
+                Matcher data = HISTORY_DATA.matcher(previous);
+                lines.add(
+                        data.matches() && data.group(1).equals(message.group(1))
+                                ? new CodedLine(
+                                        line, EventData.decode(data.group(2)).orElse(EventData.MESSAGE))
+                                : CodedLine.parse(line));
+            }
+            previous = current;
+        }
+        return lines;
     }
 
     /** A log file. Its lines have no year: each is of the last twelve months. */

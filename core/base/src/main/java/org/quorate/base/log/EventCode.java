@@ -1,0 +1,99 @@
+package org.quorate.base.log;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a log line reports, independent of its wording. Programs select and interpret lines by this code, never by their text. Each
+ * constant names the values of {@link EventData} that its lines carry.
+ */
+public enum EventCode {
+    /** A line that only people read, so that its level is all that a program needs to know. */
+    MESSAGE("message"),
+
+    /** The daemon has started. */
+    STARTED("started"),
+    /** The daemon exits cleanly. */
+    STOPPED("stopped"),
+    /** The daemon exits with an error status. Earlier lines give the reason. */
+    FAILED("failed"),
+    /** The {@code node} has ordered this node to exit. */
+    KILLED("killed"),
+    /** The {@code node} has requested a reload of corosync.conf. */
+    RELOAD_REQUESTED("reload-requested"),
+    /** The daemon was not scheduled for {@code amount} ms. */
+    STALLED("stalled"),
+    /** Totem has discarded membership messages after a pause of {@code amount} ms. */
+    PAUSED("paused"),
+    /** The daemon runs without a scheduling priority or without locked memory. */
+    PRIVILEGE_MISSING("privilege-missing"),
+    /** The watchdog service reports its configuration or a change of its resources. */
+    WATCHDOG_STATE("watchdog-state"),
+    /** A service was loaded. */
+    SERVICE_LOADED("service-loaded"),
+    /** A service was unloaded. */
+    SERVICE_UNLOADED("service-unloaded"),
+
+    /** A new ring is in operation. The {@code subject} is its id, and {@code joined} and {@code left} are the changes. */
+    RING_FORMED("ring-formed"),
+    /** Nodes have left the ring that was just reported without sending a leave message. */
+    LEAVE_MISSED("leave-missed"),
+    /** The token timeout has expired, so a new ring will be formed. */
+    TOKEN_TIMED_OUT("token-timed-out"),
+    /** The daemon of the {@code node} has crashed, so a new ring will be formed. */
+    NODE_CRASHED("node-crashed"),
+    /** The {@code node} is evicted before the token timeout, because it is unresponsive. */
+    NODE_EVICTED("node-evicted"),
+    /** The token has not arrived for {@code amount} ms. */
+    TOKEN_LATE("token-late"),
+    /** A rotation of the token took {@code amount} ms on average during the last ten minutes. */
+    TOKEN_TIMES("token-times"),
+    /** The token carries retransmit requests. */
+    RETRANSMIT_LIST("retransmit-list"),
+    /** The quorum service lists members, or the nodes that joined or left. */
+    MEMBER_LIST("member-list"),
+    /** The services have synchronized in the new ring. */
+    SYNC_COMPLETED("sync-completed"),
+
+    /** This node has gained quorum. */
+    QUORATE("quorate"),
+    /** This node has lost quorum. */
+    NOT_QUORATE("not-quorate"),
+    /** {@code wait_for_all} withholds quorum while only {@code amount} votes are present. The {@code subject} is the expected votes. */
+    WAITING_FOR_ALL("waiting-for-all"),
+
+    /** The {@code link} to the {@code node} has come up. */
+    LINK_UP("link-up"),
+    /** The {@code link} to the {@code node} has gone down. */
+    LINK_DOWN("link-down"),
+    /** No link to the {@code node} is up. */
+    NO_ACTIVE_LINKS("no-active-links"),
+    /** The data MTU of the {@code link} to the {@code node} is now {@code amount} bytes. */
+    MTU_CHANGED("mtu-changed"),
+    /** The {@code node} does not acknowledge packets of {@code amount} bytes on the {@code link}. */
+    MTU_UNACKNOWLEDGED("mtu-unacknowledged"),
+    /** A packet from the address in {@code subject} could not be decrypted. */
+    PACKET_UNDECRYPTABLE("packet-undecryptable"),
+    /** A packet from the address in {@code subject} was rejected by the access list. */
+    PACKET_REJECTED("packet-rejected"),
+    /** {@code amount} packets were dropped. The {@code subject} identifies the source address and the reason. */
+    PACKETS_DROPPED("packets-dropped"),
+    /** The machine at the address in {@code subject} has refused {@code amount} packets by ICMP. */
+    PORT_REFUSED("port-refused");
+
+    private final String id;
+
+    EventCode(String id) {
+        this.id = id;
+    }
+
+    /** The name under which the event history stores this code. It never changes, even if the constant is renamed. */
+    public String id() {
+        return id;
+    }
+
+    /** Returns the code with this {@link #id()}, or nothing if this release does not know it. */
+    public static Optional<EventCode> byId(String id) {
+        return Stream.of(values()).filter(code -> code.id.equals(id)).findFirst();
+    }
+}
