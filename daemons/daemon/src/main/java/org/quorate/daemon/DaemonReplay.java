@@ -13,11 +13,15 @@ public final class DaemonReplay {
 
     /** As {@link Replay#run}. */
     public static Replay.Outcome run(Recording recording, ReplayWatcher watcher) throws DamagedRecordingException {
-        return Replay.run(recording, new ReplayedClientsFactory(), watcher);
+        return Replay.run(recording, new ReplayedClientsFactory(), watcher, logText(recording));
     }
 
     /** As {@link WithoutPayloads#of}. */
     public static WithoutPayloads.Result withoutPayloads(Recording recording) throws DamagedRecordingException {
-        return WithoutPayloads.of(recording, new ReplayedClientsFactory());
+        return WithoutPayloads.of(recording, new ReplayedClientsFactory(), logText(recording));
+    }
+
+    private static Replay.LogText logText(Recording recording) {
+        return recording.product().equals(Version.PRODUCT) ? Replay.LogText.COMPARED : Replay.LogText.IGNORED;
     }
 }

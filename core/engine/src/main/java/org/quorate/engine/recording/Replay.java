@@ -29,7 +29,26 @@ public final class Replay {
         record Impossible(String reason) implements Outcome {}
     }
 
+    /** Whether a replay compares the text of log lines. Their number, order, subsystems and levels are always compared. */
+    public enum LogText {
+        /** For a recording of this build, in which any other text is a fault. */
+        COMPARED,
+        /** For a recording of another build, whose messages may be worded differently. */
+        IGNORED
+    }
+
     private Replay() {}
+
+    /**
+     * Runs a recording, and compares the text of log lines too.
+     *
+     * @param clients for requests of clients of corosync's libraries
+     * @throws DamagedRecordingException if the inputs cannot be read
+     */
+    public static Outcome run(Recording recording, ClientReplay.Factory clients, ReplayWatcher watcher)
+            throws DamagedRecordingException {
+        return run(recording, clients, watcher, LogText.COMPARED);
+    }
 
     /**
      * Runs a recording.
@@ -37,13 +56,13 @@ public final class Replay {
      * @param clients for requests of clients of corosync's libraries
      * @throws DamagedRecordingException if the inputs cannot be read
      */
-    public static Outcome run(Recording recording, ClientReplay.Factory clients, ReplayWatcher watcher)
+    public static Outcome run(Recording recording, ClientReplay.Factory clients, ReplayWatcher watcher, LogText logText)
             throws DamagedRecordingException {
         ReplayedCodecs.Source source =
                 recording.hasPayloads() ? ReplayedCodecs.Source.REAL : ReplayedCodecs.Source.RECORDED;
         ReplayedNode node;
         try {
-            node = ReplayedNode.of(recording, source, clients, watcher);
+            node = ReplayedNode.of(recording, source, clients, watcher, logText);
         } catch (ReplayedNode.ImpossibleReplayException impossible) {
             return new Outcome.Impossible(String.valueOf(impossible.getMessage()));
         }

@@ -39,6 +39,7 @@ final class ReplayedNode {
     private final ReplayedOutputs outputs;
     private final Node node;
     private final ClientReplay clients;
+    private final Replay.LogText logText;
 
     private final Deque<Long> draws = new ArrayDeque<>();
     private final Deque<Integer> openings = new ArrayDeque<>();
@@ -52,7 +53,11 @@ final class ReplayedNode {
      * @throws ImpossibleReplayException if this version of the program does not take the configuration as that one did
      */
     static ReplayedNode of(
-            Recording recording, ReplayedCodecs.Source source, ClientReplay.Factory clients, ReplayWatcher watcher)
+            Recording recording,
+            ReplayedCodecs.Source source,
+            ClientReplay.Factory clients,
+            ReplayWatcher watcher,
+            Replay.LogText logText)
             throws ImpossibleReplayException {
         if (!recording.hasStart()) {
             throw new ImpossibleReplayException("the recording begins with input " + recording.firstInput()
@@ -72,7 +77,8 @@ final class ReplayedNode {
             case ConfigurationResult.Refused refused ->
                 throw new ImpossibleReplayException(
                         "this version of the program refuses the configuration: " + refused.text());
-            case ConfigurationResult.Accepted accepted -> new ReplayedNode(origin, accepted, source, clients, watcher);
+            case ConfigurationResult.Accepted accepted ->
+                new ReplayedNode(origin, accepted, source, clients, watcher, logText);
         };
     }
 
@@ -81,7 +87,9 @@ final class ReplayedNode {
             ConfigurationResult.Accepted accepted,
             ReplayedCodecs.Source source,
             ClientReplay.Factory factory,
-            ReplayWatcher watcher) {
+            ReplayWatcher watcher,
+            Replay.LogText logText) {
+        this.logText = logText;
         digest = new OutputDigest(source == ReplayedCodecs.Source.REAL ? null : new OutputShape());
         codecs = new ReplayedCodecs(source, digest, divergences);
         recorder = new ReplayRecorder(digest, watcher, divergences);
@@ -173,6 +181,7 @@ final class ReplayedNode {
         List<HostAnswer> answers = new ArrayList<>();
         List<Boolean> facts = new ArrayList<>();
         List<Circumstance> codecCalls = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
         Circumstance.OutputFailed failure = null;
         String refusal = null;
         for (Circumstance circumstance : circumstances) {
@@ -186,7 +195,11 @@ final class ReplayedNode {
                 case Circumstance.ReloadRefused refused -> refusal = refused.reason();
                 case Circumstance.Compressed _ -> codecCalls.add(circumstance);
                 case Circumstance.Decompressed _ -> codecCalls.add(circumstance);
-                case Circumstance.Logged _ -> {}
+                case Circumstance.Logged logged -> {
+                    if (logText == Replay.LogText.IGNORED && OutputDigest.counts(logged.level())) {
+                        texts.add(logged.text());
+                    }
+                }
                 case Circumstance.Happened _ -> {}
             }
         }
@@ -194,6 +207,7 @@ final class ReplayedNode {
         codecs.expect(codecCalls);
         recorder.expect(facts);
         outputs.expect(endings, failure, refusal);
+        outputs.useLogTexts(texts);
     }
 
     private void apply(NodeInput input) {

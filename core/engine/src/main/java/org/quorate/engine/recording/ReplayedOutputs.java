@@ -2,6 +2,7 @@ package org.quorate.engine.recording;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
@@ -30,6 +31,7 @@ final class ReplayedOutputs implements NodeOutputs {
     private RunningConfiguration running;
 
     private final Deque<LocalClient> endings = new ArrayDeque<>();
+    private final Deque<String> recordedTexts = new ArrayDeque<>();
     private @Nullable Consumer<LocalClient> onEnd;
     private Circumstance.@Nullable OutputFailed failure;
     private @Nullable String refusal;
@@ -75,6 +77,12 @@ final class ReplayedOutputs implements NodeOutputs {
         refusal = nextRefusal;
         outputs = 0;
         lastFailure = null;
+    }
+
+    /** Puts these texts into the digest in place of the texts of the next input's log lines, so that their wording does not matter. */
+    void useLogTexts(List<String> texts) {
+        recordedTexts.clear();
+        recordedTexts.addAll(texts);
     }
 
     /** Of this input. */
@@ -146,7 +154,7 @@ final class ReplayedOutputs implements NodeOutputs {
     @Override
     public void log(LogEvent event) {
         if (OutputDigest.counts(event.level())) {
-            digest.log(event);
+            digest.log(recordedTexts.isEmpty() ? event : event.withText(recordedTexts.remove()));
         }
         if (watcher.isLogEnabled(event.level())) {
             watcher.onLog(event);

@@ -40,6 +40,7 @@ public final class WithoutPayloads {
 
     private final Recording recording;
     private final ClientReplay.Factory clients;
+    private final Replay.LogText logText;
     private final PayloadFinder finder = new PayloadFinder();
     /** What compression gave, by the number of the input; only inputs with any. */
     private final Map<Long, List<Circumstance>> codecCalls = new HashMap<>();
@@ -49,23 +50,35 @@ public final class WithoutPayloads {
     private int[] shapes = new int[1024];
 
     /**
-     * Makes the copy.
+     * Makes the copy of a recording of this build.
      *
      * @param clients as for {@link Replay#run}
      * @throws DamagedRecordingException if the inputs cannot be read
      */
     public static Result of(Recording recording, ClientReplay.Factory clients) throws DamagedRecordingException {
+        return of(recording, clients, Replay.LogText.COMPARED);
+    }
+
+    /**
+     * Makes the copy. Its log lines keep their recorded text.
+     *
+     * @param clients as for {@link Replay#run}
+     * @throws DamagedRecordingException if the inputs cannot be read
+     */
+    public static Result of(Recording recording, ClientReplay.Factory clients, Replay.LogText logText)
+            throws DamagedRecordingException {
         if (!recording.hasPayloads()) {
             return new Result.Refused("it is without payloads already");
         }
         try {
-            return new Result.Copy(new WithoutPayloads(recording, clients).make());
+            return new Result.Copy(new WithoutPayloads(recording, clients, logText).make());
         } catch (RefusedException refused) {
             return new Result.Refused(String.valueOf(refused.getMessage()));
         }
     }
 
-    private WithoutPayloads(Recording recording, ClientReplay.Factory clients) {
+    private WithoutPayloads(Recording recording, ClientReplay.Factory clients, Replay.LogText logText) {
+        this.logText = logText;
         this.recording = recording;
         this.clients = clients;
     }
@@ -94,7 +107,7 @@ public final class WithoutPayloads {
 
     private ReplayedNode node(ReplayedCodecs.Source source) throws RefusedException {
         try {
-            return ReplayedNode.of(recording, source, clients, ReplayWatcher.NONE);
+            return ReplayedNode.of(recording, source, clients, ReplayWatcher.NONE, logText);
         } catch (ReplayedNode.ImpossibleReplayException impossible) {
             throw new RefusedException("the recording cannot be run again here: " + impossible.getMessage());
         }

@@ -5,19 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.base.StatusCode;
+import org.quorate.base.log.EventCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
@@ -51,6 +59,8 @@ final class ReplayTest {
     private final FlightRecorder recorder;
     private final Node node;
     private long nanos;
+    /** What the recorded node logs in place of a line, as if it were of another build. */
+    private Function<LogEvent, List<LogEvent>> otherBuild = List::of;
 
     ReplayTest(TestInfo test) {
         long capacity = test.getTags().contains(LITTLE_MEMORY) ? 0 : 1 << 24;
@@ -65,7 +75,26 @@ final class ReplayTest {
                 accepted.configuration().cluster(),
                 accepted.map(),
                 StoredState.NEW,
-                recorder.around(NodeSurroundings.of(RandomSource.seeded(7), world)));
+                rewordable(recorder.around(NodeSurroundings.of(RandomSource.seeded(7), world))));
+    }
+
+    /** Changes the lines on their way from the node to the recorder. */
+    private NodeSurroundings rewordable(NodeSurroundings recorded) {
+        InvocationHandler handler = (_, method, arguments) -> {
+            if (method.getName().equals("log") && arguments[0] instanceof LogEvent event) {
+                otherBuild.apply(event).forEach(recorded.outputs()::log);
+                return null;
+            }
+            try {
+                return method.invoke(recorded.outputs(), arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        NodeOutputs outputs = (NodeOutputs)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {NodeOutputs.class}, handler);
+        return new NodeSurroundings(
+                recorded.random(), outputs, recorded.protection(), recorded.codecs(), recorded.recorder());
     }
 
     private void write(String totem) {
@@ -197,6 +226,30 @@ final class ReplayTest {
         Segment segment = new Segment(
                 0, inputs.size(), inputs.getFirst().nanos(), last, out.size(), false, out.toBytes(), out.size());
         return new Recording(origin, payloads, List.of(segment), "made by a test");
+    }
+
+    private static Replay.Outcome replayIgnoringLogText(Recording recording) throws DamagedRecordingException {
+        return Replay.run(recording, ClientReplay.Factory.NONE, ReplayWatcher.NONE, Replay.LogText.IGNORED);
+    }
+
+    @Test
+    void aRecordingWithOtherWordingReplaysOnlyIfLogTextIsIgnored() throws DamagedRecordingException {
+        otherBuild = event -> List.of(event.withText("nonsense " + event.text().hashCode()));
+        Recording recording = live();
+        Replay.Outcome identical = new Replay.Outcome.Identical(recording.inputs());
+
+        assertThat(replay(recording)).isInstanceOf(Replay.Outcome.Different.class);
+        assertThat(replayIgnoringLogText(recording)).isEqualTo(identical);
+        WithoutPayloads.Result.Copy copy = (WithoutPayloads.Result.Copy)
+                WithoutPayloads.of(recording, ClientReplay.Factory.NONE, Replay.LogText.IGNORED);
+        assertThat(replayIgnoringLogText(copy.recording())).isEqualTo(identical);
+    }
+
+    @ParameterizedTest(name = "logged {0} times")
+    @ValueSource(ints = {0, 2})
+    void aMissingOrExtraLogLineIsADifferenceEvenIfLogTextIsIgnored(int times) throws DamagedRecordingException {
+        otherBuild = event -> Collections.nCopies(event.data().code() == EventCode.RING_FORMED ? times : 1, event);
+        assertThat(replayIgnoringLogText(live())).isInstanceOf(Replay.Outcome.Different.class);
     }
 
     @Test
