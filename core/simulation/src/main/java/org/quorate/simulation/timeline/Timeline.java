@@ -28,8 +28,13 @@ public final class Timeline implements ScenarioRun.StepListener {
      *
      * @param nodeId 0 for what concerns no single node
      * @param isAction whether the scenario did it, not the cluster
+     * @param pluralText the text for a line that several nodes share
      */
-    public record Entry(long nanos, int nodeId, boolean isAction, String text) {}
+    public record Entry(long nanos, int nodeId, boolean isAction, String text, String pluralText) {
+        Entry(long nanos, int nodeId, boolean isAction, String text) {
+            this(nanos, nodeId, isAction, text, text);
+        }
+    }
 
     /**
      * @param names of nodes that have one
@@ -105,12 +110,13 @@ public final class Timeline implements ScenarioRun.StepListener {
                 return;
             }
             enter(node.nodeId(), kind, changed.members());
-            entries.add(new Entry(now(), node.nodeId(), false, describe(before, kind, changed.members())));
+            String state = describe(before, kind, changed.members());
+            entries.add(new Entry(now(), node.nodeId(), false, "is " + state, "are " + state));
         }
     }
 
     private static String describe(NodeState before, NodeState.Kind kind, List<Integer> members) {
-        String with = "is with " + numbers(members);
+        String with = "with " + numbers(members);
         if (before.kind() == kind) {
             return with + (kind == NodeState.Kind.QUORATE ? ", still quorate" : ", still without quorum");
         }

@@ -62,13 +62,9 @@ public final class TimelineText {
             if (!entry.isAction()) {
                 text.append(titles(who)).append(' ');
             }
-            text.append(plural(entry.text(), who.size())).append(System.lineSeparator());
+            text.append(who.size() > 1 ? entry.pluralText() : entry.text()).append(System.lineSeparator());
             i = Math.max(next, i + 1);
         }
-    }
-
-    private static String plural(String text, int count) {
-        return count > 1 && text.startsWith("is ") ? "are" + text.substring(2) : text;
     }
 
     private String titles(List<Integer> ids) {
