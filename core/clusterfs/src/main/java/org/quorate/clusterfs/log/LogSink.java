@@ -12,6 +12,11 @@ public interface LogSink {
      */
     void log(Domain domain, Level level, String text);
 
+    /** Logs a line that programs interpret. A sink that only prints need not override this method. */
+    default void log(ReplicationEvent event, Domain domain, Level level, String text) {
+        log(domain, level, text);
+    }
+
     /** A log nobody reads. */
     LogSink NONE = (domain, level, text) -> {};
 }

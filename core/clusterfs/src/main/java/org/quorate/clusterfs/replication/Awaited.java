@@ -4,51 +4,71 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.clusterfs.message.ProcessId;
 
-/** Whom callers wait for, as a line of the log names them. */
-final class Awaited {
+/**
+ * Whom callers wait for.
+ *
+ * @param text the explanation for the log
+ * @param nodeIds the unsigned ids of the nodes that the text names
+ */
+record Awaited(String text, List<Integer> nodeIds) {
     private static final String RESTART = ", restart pmxcfs there";
 
-    private Awaited() {}
-
-    static String by(StateMachine machine, Application application) {
+    static Awaited by(StateMachine machine, Application application) {
         Members members = machine.members();
         List<ProcessId> awaited = machine.policy().awaited();
         return switch (machine.mode()) {
-            case START -> "the cluster engine has not let this node into the group yet";
+            case START -> new Awaited("the cluster engine has not let this node into the group yet", List.of());
             case START_SYNC ->
                 machine.isCollecting()
-                        ? "no state has come from " + joined(awaited.isEmpty() ? members.silent() : awaited) + RESTART
-                        : "no sync request has come from " + members.all().getFirst() + RESTART;
+                        ? naming("no state has come from %s" + RESTART, awaited.isEmpty() ? members.silent() : awaited)
+                        : naming(
+                                "no sync request has come from %s" + RESTART,
+                                List.of(members.all().getFirst()));
             case UPDATE -> updates(machine, application.leader(), List.of(machine.self()));
             case SYNCED -> {
                 if (!awaited.isEmpty() && !awaited.contains(machine.self())) {
-                    yield "no acknowledgement has come from " + joined(awaited) + RESTART;
+                    yield naming("no acknowledgement has come from %s" + RESTART, awaited);
                 }
                 if (machine.maySend() || !awaited.isEmpty()) {
-                    yield "the ring does not deliver messages";
+                    yield new Awaited("the ring does not deliver messages", List.of());
                 }
                 yield members.areAllSynced()
                         ? missing(members.all(), application.missing(members.all()))
                         : updates(machine, application.leader(), members.unsynced());
             }
-            case LEAVE, VERSION_ERROR, ERROR -> "this node is not in the group";
+            case LEAVE, VERSION_ERROR, ERROR -> new Awaited("this node is not in the group", List.of());
         };
     }
 
-    private static String updates(StateMachine machine, Optional<ProcessId> leader, List<ProcessId> to) {
+    private static Awaited updates(StateMachine machine, Optional<ProcessId> leader, List<ProcessId> to) {
         if (leader.filter(machine.self()::equals).isPresent()) {
-            return "the ring does not deliver what this node, the leader, has sent for " + joined(to);
+            return naming("the ring does not deliver what this node, the leader, has sent for %s", to);
         }
-        return "%s has not sent all updates for %s%s"
-                .formatted(leader.map(each -> each + ", the leader,").orElse("the leader"), joined(to), RESTART);
+        return new Awaited(
+                "%s has not sent all updates for %s%s"
+                        .formatted(
+                                leader.map(each -> each + ", the leader,").orElse("the leader"), joined(to), RESTART),
+                Stream.concat(leader.stream(), to.stream())
+                        .map(ProcessId::nodeId)
+                        .toList());
     }
 
-    private static String missing(List<ProcessId> present, List<Integer> nodes) {
+    private static Awaited missing(List<ProcessId> present, List<Integer> nodes) {
         return nodes.isEmpty()
-                ? "too few are in the group: " + joined(present)
-                : nodes(nodes) + (nodes.size() == 1 ? " is" : " are") + " not in the group, start pmxcfs there";
+                ? naming("too few are in the group: %s", present)
+                : new Awaited(
+                        nodes(nodes) + (nodes.size() == 1 ? " is" : " are") + " not in the group, start pmxcfs there",
+                        nodes);
+    }
+
+    /** Puts the processes in place of {@code %s}. */
+    private static Awaited naming(String sentence, Collection<ProcessId> processes) {
+        return new Awaited(
+                sentence.replace("%s", joined(processes)),
+                processes.stream().map(ProcessId::nodeId).toList());
     }
 
     static String nodes(List<Integer> nodes) {

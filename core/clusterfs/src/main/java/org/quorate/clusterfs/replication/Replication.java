@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.ProcessId;
@@ -193,10 +194,12 @@ public final class Replication {
         }
         int expired = calls.expire(now.elapsed() - settings.answerWithin());
         if (expired > 0) {
+            Awaited awaited = Awaited.by(machine, application);
             machine.log(
+                    new ReplicationEvent.CallersTimedOut(awaited.nodeIds()),
                     Level.WARNING,
                     "answered EBUSY to %d callers who waited for %d s: %s"
-                            .formatted(expired, settings.answerWithin(), Awaited.by(machine, application)));
+                            .formatted(expired, settings.answerWithin(), awaited.text()));
         }
         if (joined) {
             machine.verifier().tick(time);

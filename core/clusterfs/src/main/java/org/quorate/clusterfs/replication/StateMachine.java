@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.Epoch;
 import org.quorate.clusterfs.message.Extension;
@@ -543,6 +544,10 @@ final class StateMachine {
 
     void log(Level level, String text) {
         log.log(group.domain(), level, text);
+    }
+
+    void log(ReplicationEvent event, Level level, String text) {
+        log.log(event, group.domain(), level, text);
     }
 
     LogSink sink() {

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replication;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
+import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.Epoch;
 import org.quorate.clusterfs.message.Message;
@@ -129,6 +130,7 @@ final class Verifier {
             isToBeMended = !hasDiffered;
             hasDiffered = true;
             machine.log(
+                    new ReplicationEvent.ChecksumMismatch(),
                     Level.CRIT,
                     "wrong checksum %016X != %016X - restarting".formatted(sum.firstWord(), own.firstWord()));
             machine.leave();

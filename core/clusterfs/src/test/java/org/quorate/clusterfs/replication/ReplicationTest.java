@@ -15,6 +15,7 @@ import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.Epoch;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.Message;
@@ -490,6 +491,7 @@ class ReplicationTest {
         assertThat(group.node(3).lines)
                 .anyMatch(line -> line.startsWith("crit: wrong checksum "))
                 .contains("crit: leaving CPG group");
+        assertThat(group.node(3).events).containsExactly(new ReplicationEvent.ChecksumMismatch());
         assertThat(group.node(3).lines.getLast()).isEqualTo("notice: data verification successful");
         assertEqual(group);
     }

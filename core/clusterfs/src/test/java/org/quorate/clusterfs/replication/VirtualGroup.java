@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.quorate.base.log.Level;
+import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.Group;
 import org.quorate.clusterfs.message.OperationBody;
 import org.quorate.clusterfs.message.ProcessId;
@@ -37,13 +40,25 @@ final class VirtualGroup {
         final Tree tree;
         final Replication replication;
         final List<String> lines = new ArrayList<>();
+        final List<ReplicationEvent> events = new ArrayList<>();
         boolean silent;
         private boolean wantsToJoin;
         private boolean wantsToLeave;
 
         Node(int nodeId, Settings settings) throws StoreException {
             id = new ProcessId(nodeId, 1000 + nodeId);
-            LogSink log = (domain, level, text) -> lines.add(level.word() + ": " + text);
+            LogSink log = new LogSink() {
+                @Override
+                public void log(Domain domain, Level level, String text) {
+                    lines.add(level.word() + ": " + text);
+                }
+
+                @Override
+                public void log(ReplicationEvent event, Domain domain, Level level, String text) {
+                    events.add(event);
+                    log(domain, level, text);
+                }
+            };
             tree = Tree.create(store, log, new Stamp(0, 1000 + nodeId, 0));
             GroupConnection connection = new GroupConnection() {
                 @Override

@@ -42,11 +42,9 @@ final class EqualTrees {
     }
 
     /** Members compare their trees themselves, at one place in the order of messages. */
-    static @Nullable InvariantViolation violation(int nodeId, String line) {
-        return line.startsWith("wrong checksum")
-                ? new InvariantViolation(
-                        "EqualTrees", "node " + nodeId + " verified its tree, and another's was different: " + line)
-                : null;
+    static InvariantViolation checksumMismatch(int nodeId, String line) {
+        return new InvariantViolation(
+                "EqualTrees", "node " + nodeId + " verified its tree, and another's was different: " + line);
     }
 
     private static @Nullable InvariantViolation difference(FileSystems all, FileSystemProcess a, FileSystemProcess b) {

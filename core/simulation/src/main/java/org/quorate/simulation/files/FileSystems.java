@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
+import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.replication.Settings;
 import org.quorate.engine.CpgConfiguration;
@@ -44,6 +46,7 @@ public final class FileSystems implements Observer {
     private static final int STORED_EVERY = 50;
 
     private final Listener listener;
+    private final Map<Integer, Set<Integer>> namedAsAwaited = new HashMap<>();
     private final List<SimulatedFileSystem> machines = new ArrayList<>();
     private final List<FileWorker> workers = new ArrayList<>();
     private final Set<Integer> withoutPower = new HashSet<>();
@@ -185,10 +188,29 @@ public final class FileSystems implements Observer {
         return nextClient++;
     }
 
+    /** Whether the file system of {@code nodeId} has ever logged that its callers timed out while waiting for {@code awaited}. */
+    public boolean hasNamedAsAwaited(int nodeId, int awaited) {
+        return namedAsAwaited.getOrDefault(nodeId, Set.of()).contains(awaited);
+    }
+
     LogSink logOf(int nodeId) {
-        return (domain, level, text) -> {
-            note(EqualTrees.violation(nodeId, text));
-            listener.onLine(nodeId, level, text);
+        return new LogSink() {
+            @Override
+            public void log(Domain domain, Level level, String text) {
+                listener.onLine(nodeId, level, text);
+            }
+
+            @Override
+            public void log(ReplicationEvent event, Domain domain, Level level, String text) {
+                switch (event) {
+                    case ReplicationEvent.ChecksumMismatch _ -> note(EqualTrees.checksumMismatch(nodeId, text));
+                    case ReplicationEvent.CallersTimedOut timedOut ->
+                        namedAsAwaited
+                                .computeIfAbsent(nodeId, _ -> new HashSet<>())
+                                .addAll(timedOut.nodeIds());
+                }
+                log(domain, level, text);
+            }
         };
     }
 

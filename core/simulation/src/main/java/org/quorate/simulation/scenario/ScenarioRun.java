@@ -47,7 +47,6 @@ public final class ScenarioRun {
     private final @Nullable StepListener listener;
     private final @Nullable FileSystems files;
     private final @Nullable QuorumDevices devices;
-    private final SilentMembers silentMembers = new SilentMembers();
     private Traffic traffic;
     private boolean isTrafficScheduled;
     private boolean isSending = true;
@@ -142,7 +141,6 @@ public final class ScenarioRun {
     }
 
     private void fileSystemSays(int nodeId, Level level, String text) {
-        silentMembers.onLine(nodeId, text);
         if (level == Level.WARNING || level == Level.CRIT) {
             note(nodeId, "file system: " + text);
         }
@@ -170,7 +168,7 @@ public final class ScenarioRun {
     }
 
     boolean isNamedSilent(int silent, int nodeId) {
-        return silentMembers.isNamed(silent, nodeId);
+        return files != null && files.hasNamedAsAwaited(nodeId, silent);
     }
 
     void restoreMtus() {
