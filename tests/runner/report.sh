@@ -23,7 +23,7 @@ show_failures() {
     done
     for name in "${failed_steps[@]}"; do
         echo "check: the step '$name' has failed; the whole log is ${logs#"$root"/}/$name.log"
-        { grep -m 60 -E '^\[(ERROR|WARNING)\]' "$logs/$name.log" || tail -n 20 "$logs/$name.log"; } | cut -c 1-400
+        { grep -m 60 -E '^\[(ERROR|WARNING)\] [^*]' "$logs/$name.log" || tail -n 20 "$logs/$name.log"; } | cut -c 1-400
     done
 }
 

@@ -9,7 +9,8 @@ module org.quorate.management {
     requires com.fasterxml.jackson.databind;
     requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
-    // These are modules only for the compiler. The launcher puts them on the class path of the processes that issue certificates.
+    // These are modules only for the compiler. The launcher puts them on the class path of the processes that issue
+    // certificates.
     requires static org.bouncycastle.pkix;
     requires static org.bouncycastle.provider;
 

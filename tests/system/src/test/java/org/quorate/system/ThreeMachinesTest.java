@@ -277,7 +277,7 @@ class ThreeMachinesTest extends MachineStory {
         two.powerOn();
         two.awaitBoot();
         one.await("corosync-quorumtool -s | grep -q '^Expected votes: *3$'");
-        // Only the third machine is to miss this change; ConfigurationChangeTest covers a node that misses just the reload.
+        // Only the third machine is to miss this change. ConfigurationChangeTest covers a missed reload.
         two.await("test -e /etc/pve/corosync.conf.new");
         one.output("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf");
         three.powerOn();

@@ -9,6 +9,8 @@ final class BouncyCastle {
 
     /** Lets this module use the class path. A class must call this before it uses the library. */
     static void allowAccess() {
-        BouncyCastle.class.getModule().addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
+        BouncyCastle.class
+                .getModule()
+                .addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
     }
 }
