@@ -47,12 +47,30 @@ public final class Refusal extends IOException {
         }
     }
 
+    /** Identifies the refusals for which a caller has its own advice. A code is not sent to other nodes. */
+    public enum Code {
+        OTHER,
+        NODE_EXISTS,
+        NODE_ID_UNUSABLE,
+        LINK_ADDRESSES_UNUSABLE
+    }
+
     private final Kind kind;
+    private final Code code;
     private final SortedMap<String, String> errors;
 
     /** @param errors details by parameter, or by "error0", "warning0" and so on (spec 70 §5) */
     public Refusal(Kind kind, String message, Map<String, String> errors) {
+        this(kind, Code.OTHER, message, errors);
+    }
+
+    public Refusal(Code code, String message) {
+        this(Kind.FAILED, code, message, Map.of());
+    }
+
+    private Refusal(Kind kind, Code code, String message, Map<String, String> errors) {
         super(message);
+        this.code = code;
         this.kind = kind;
         this.errors = new TreeMap<>(errors);
     }
@@ -79,6 +97,10 @@ public final class Refusal extends IOException {
             case UncheckedIOException wrapped -> of(Objects.requireNonNull(wrapped.getCause()));
             default -> new Refusal("internal error, please report it: " + failure);
         };
+    }
+
+    public Code code() {
+        return code;
     }
 
     public Kind kind() {

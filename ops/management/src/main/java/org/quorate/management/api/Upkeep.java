@@ -26,6 +26,9 @@ public final class Upkeep {
     /** Twice what a joiner waits for its quorum. */
     private static final Duration PROBATION = Duration.ofMinutes(2);
 
+    /** No write takes this long, even if the clocks of the nodes differ. */
+    private static final Duration TEMPORARY_LIFE = Duration.ofHours(1);
+
     /** Something that is done again and again. */
     @FunctionalInterface
     private interface Chore {
@@ -38,11 +41,13 @@ public final class Upkeep {
     private final Map<String, String> complaints = new HashMap<>();
     private @Nullable Probation watched;
     private long watchedSinceNanos;
+    private long sweptAtNanos;
 
     public Upkeep(Machine machine, Operator log) {
         this.machine = machine;
         this.etcPve = machine.etcPve();
         this.log = log;
+        sweptAtNanos = machine.time().nanoTime();
     }
 
     public void run() {
@@ -74,6 +79,16 @@ public final class Upkeep {
                 () -> ifFree(new DeviceShare(machine).isBehind(), () -> new DeviceShare(machine).follow(log)));
         attempt("raising expected votes", () -> new ExpectedVotes(machine).withdrawIfPossible(log));
         attempt("removing a node whose join has stopped", this::watchProbation);
+        attempt("deleting temporary files", this::deleteTemporaryFiles);
+    }
+
+    /** This reads the whole tree, so it runs rarely. */
+    private void deleteTemporaryFiles() throws IOException {
+        long now = machine.time().nanoTime();
+        if (now - sweptAtNanos >= TEMPORARY_LIFE.toNanos() && etcPve.isQuorate()) {
+            sweptAtNanos = now;
+            etcPve.deleteTemporaryFiles(machine.time().instant().minus(TEMPORARY_LIFE));
+        }
     }
 
     /** Not for an empty tree that is about to get the cluster's. */

@@ -2,6 +2,7 @@ package org.quorate.management.change;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.quorate.config.ClusterConfiguration;
@@ -49,6 +50,10 @@ public final class Creation {
 
     public void run(Given given, Operator operator) throws IOException {
         try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
+            if (isUnfinished(given)) {
+                start(etcPve.conf(), operator);
+                return;
+            }
             requireNoCluster();
             if (files.exists(StandardPaths.COROSYNC_CONF)) {
                 throw new Refusal(StandardPaths.COROSYNC_CONF + " is of a former cluster; 'pvecm leave' takes it away");
@@ -64,19 +69,34 @@ public final class Creation {
             ssh.permitRootLogin(operator);
             ssh.share("", operator);
             new Certificates(machine).update(false, operator);
-            new SshKeys(machine).shareKnownHosts();
+            ssh.shareKnownHosts();
             if (!files.exists(StandardPaths.AUTHKEY)) {
                 makeKey(StandardPaths.AUTHKEY, operator);
             }
             ClusterConfiguration _ = machine.configuration(conf);
             operator.tell("Writing corosync config to " + EtcPve.COROSYNC_CONF);
             etcPve.write(EtcPve.COROSYNC_CONF, conf.toBytes());
-            // the file system copies it, too, but maybe after systemd has looked for it
-            files.replace(StandardPaths.COROSYNC_CONF, conf.toBytes(), "rw-r--r--");
-            operator.tell("Restart corosync and cluster filesystem");
-            machine.programs().must("systemctl", "restart", "pve-cluster", "corosync");
-            etcPve.awaitWritable(START_SECONDS);
+            start(conf, operator);
         }
+    }
+
+    /** Returns whether the same command has written corosync.conf already, but has not started corosync. */
+    private boolean isUnfinished(Given given) throws IOException {
+        return etcPve.isInCluster()
+                && !machine.ring().isRunning()
+                && etcPve.conf().version() == 1
+                && Arrays.equals(
+                        files.bytes(EtcPve.COROSYNC_CONF),
+                        conf(given, machine.name(), machine.address().toString())
+                                .toBytes());
+    }
+
+    private void start(ClusterConf conf, Operator operator) throws IOException {
+        // the file system copies it, too, but maybe after systemd has looked for it
+        files.replace(StandardPaths.COROSYNC_CONF, conf.toBytes(), "rw-r--r--");
+        operator.tell("Restart corosync and cluster filesystem");
+        machine.programs().must("systemctl", "restart", "pve-cluster", "corosync");
+        etcPve.awaitWritable(START_SECONDS);
     }
 
     /** @param address for link 0, if no link is given */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.quorate.client.VoteInfo;
+import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
 import org.quorate.management.Given;
 import org.quorate.management.Operator;
@@ -39,6 +40,12 @@ public final class DeviceSetup {
             .flag("second");
 
     private static final int VOTE_SECONDS = 60;
+
+    /** It exists while {@link #remove} is unfinished, so that the command continues although corosync.conf has no device any more. */
+    static final Path REMOVING = StandardPaths.PMXCFS_STATE.resolve("qdevice-removing");
+
+    /** The content of {@link #REMOVING} for a device that was set up by invitation, which the other nodes stop by themselves. */
+    private static final String SHARED = "shared";
 
     private final Machine machine;
     private final EtcPve etcPve;
@@ -241,28 +248,36 @@ public final class DeviceSetup {
     }
 
     public void remove() throws IOException {
-        if (!conf.hasQuorumDevice()) {
+        if (!conf.hasQuorumDevice() && !machine.files().exists(REMOVING)) {
             throw new Refusal("No QDevice configured!");
         }
         List<Remote> nodes =
                 onlineNodes("If you have seen that the missing nodes are switched off, give --others-are-off.");
-        boolean isShared = share.isInTree();
         try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
-            if (given.isOn("others-are-off")) {
-                standInForDevice();
+            boolean needsFewerVotes = 2 * nodes.size() <= conf.nodes().size();
+            if (conf.hasQuorumDevice()) {
+                machine.files().replace(REMOVING, share.isInTree() ? SHARED : "", "rw-------");
+                if (given.isOn("others-are-off")) {
+                    standInForDevice();
+                }
+            } else if (needsFewerVotes) {
+                new ExpectedVotes(machine).set(nodes.size(), true, operator);
             }
             try (ConfChange change = ConfChange.begin(machine, operator)) {
-                change.publish(ClusterConf::removeQuorumDevice);
-                if (2 * nodes.size() <= conf.nodes().size()) {
-                    boolean _ = machine.time().upTo(VOTE_SECONDS, () -> !ring.isQuorate());
-                    new ExpectedVotes(machine).set(nodes.size(), true, operator);
+                if (conf.hasQuorumDevice()) {
+                    change.publish(ClusterConf::removeQuorumDevice);
+                    if (needsFewerVotes) {
+                        boolean _ = machine.time().upTo(VOTE_SECONDS, () -> !ring.isQuorate());
+                        new ExpectedVotes(machine).set(nodes.size(), true, operator);
+                    }
                 }
                 etcPve.awaitWritable(VOTE_SECONDS);
                 share.dropFromTree();
             }
-            for (Remote node : isShared ? nodes.subList(0, 1) : nodes) {
+            for (Remote node : machine.files().text(REMOVING).equals(SHARED) ? nodes.subList(0, 1) : nodes) {
                 run(node, "systemctl disable --now corosync-qdevice && rm -rf " + DeviceShare.HOME);
             }
+            machine.files().delete(REMOVING);
         }
         operator.tell("\nRemoved Qdevice.");
     }

@@ -69,7 +69,9 @@ public final class ExpectedVotes {
                             ? "; the quorum device's votes stay expected until 'pvecm qdevice remove --others-are-off'"
                             : ""));
         }
-        String danger = !absent.isEmpty() && canSplit(all, quorum, votes.flags())
+        // A node that has missed the removal of the QDevice still gets its votes.
+        boolean mayHaveDevice = files.exists(DeviceSetup.REMOVING);
+        String danger = !absent.isEmpty() && (mayHaveDevice || canSplit(all, quorum, votes.flags()))
                 ? ListedNode.names(absent)
                         + " can be quorate without this node. If they are only cut off, both sides will write, and one side's changes will be"
                         + " removed from /etc/pve when they meet. Among Quorate nodes this side loses against what a real quorum"

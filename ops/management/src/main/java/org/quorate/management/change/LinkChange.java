@@ -1,6 +1,8 @@
 package org.quorate.management.change;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,8 +21,10 @@ import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.conf.NodeAddition;
 import org.quorate.management.host.ConfChange;
+import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
+import org.quorate.management.peer.ApiJson;
 
 /**
  * {@code pvecm address}. Engines take a new link or the end of one while they run, but no other address on a link. Each step here leaves the ring
@@ -29,6 +33,9 @@ import org.quorate.management.host.MachineLock;
 public final class LinkChange implements AutoCloseable {
     public static final Signature PARAMETERS =
             Signature.NONE.required("link", ValueFormat.integer(0, LinkParameters.MAX_LINKS - 1));
+
+    /** The plan of an unfinished {@link #move}: its link, its spare link, and the addresses and options that the link is to get. */
+    private static final Path MOVE = EtcPve.PRIVATE.resolve("address-change");
 
     private final Machine machine;
     private final ConfChange change;
@@ -88,6 +95,10 @@ public final class LinkChange implements AutoCloseable {
     private void add(int link, Map<String, String> addresses, Map<String, String> options) throws IOException {
         operator.tell("adding link " + link + ": " + addresses);
         ClusterConf next = change.publish(conf -> conf.addLink(link, addresses, options));
+        verifyOrRemove(next, link, options);
+    }
+
+    private void verifyOrRemove(ClusterConf next, int link, Map<String, String> options) throws IOException {
         try {
             new EveryNode(machine).require(next, Set.of(link));
         } catch (IOException e) {
@@ -113,6 +124,13 @@ public final class LinkChange implements AutoCloseable {
     }
 
     public void remove(int link) throws IOException {
+        drop(link);
+        if (storedMove().path("spare").asInt(-1) == link) {
+            machine.files().delete(MOVE);
+        }
+    }
+
+    private void drop(int link) throws IOException {
         SortedSet<Integer> others = remaining(machine.etcPve().conf(), link);
         new EveryNode(machine).require(machine.etcPve().conf(), others);
         operator.tell("removing link " + link);
@@ -133,24 +151,68 @@ public final class LinkChange implements AutoCloseable {
                 .orElseThrow(() -> new Refusal("all 8 links are in use; remove this one, and add it again"));
     }
 
-    /** A spare link with the new addresses carries the ring meanwhile, and proves them first. */
+    /** A spare link with the new addresses carries the ring meanwhile, and proves them first. The same call continues an interrupted move. */
     public void move(int link, Map<String, String> changed) throws IOException {
         ClusterConf conf = machine.etcPve().conf();
-        int spare = spareFor(conf, link, changed);
-        Map<String, String> addresses = new TreeMap<>();
-        conf.nodes().forEach(node -> addresses.put(node.name(), node.addresses().getOrDefault(link, "")));
-        addresses.putAll(changed);
-        add(spare, addresses, Map.of());
+        JsonNode stored = storedMove();
+        boolean isResumed = stored.path("link").asInt(-1) == link
+                && addressesOn(conf, stored.path("spare").asInt()).equals(ApiJson.texts(stored.path("addresses")))
+                && ApiJson.texts(stored.path("addresses")).entrySet().containsAll(changed.entrySet());
+        JsonNode plan = isResumed ? stored : plan(conf, link, changed);
+        int spare = plan.path("spare").asInt();
+        Map<String, String> addresses = ApiJson.texts(plan.path("addresses"));
         try {
-            remove(link);
-            add(link, addresses, conf.linkOptions(link));
+            if (!isResumed) {
+                machine.etcPve().write(MOVE, plan.toString());
+                add(spare, addresses, Map.of());
+            } else if (conf.links().contains(link)) {
+                verifyOrRemove(conf, spare, Map.of());
+            }
+        } catch (Refusal refusal) {
+            if (!machine.etcPve().conf().links().contains(spare)) {
+                machine.files().deleteIfExists(MOVE);
+            }
+            throw refusal;
+        }
+        try {
+            if (!addressesOn(conf, link).equals(addresses)) {
+                if (conf.links().contains(link)) {
+                    drop(link);
+                }
+                add(link, addresses, ApiJson.texts(plan.path("options")));
+            }
             remove(spare);
         } catch (IOException e) {
             throw new Refusal(Refusal.of(e).text() + "\nThe ring works, with the new addresses on link " + spare
-                    + ". Go on with 'pvecm address add' and 'remove'.");
+                    + ". Run the same command again, or go on with 'pvecm address add' and 'remove'.");
         }
         operator.tell(
                 "If a node's name resolves to its old address, correct /etc/hosts, then run 'systemctl restart pve-cluster' and 'pvecm updatecerts --force' there.");
+    }
+
+    private JsonNode storedMove() throws IOException {
+        return ApiJson.parse(machine.files().bytes(MOVE));
+    }
+
+    private static JsonNode plan(ClusterConf conf, int link, Map<String, String> changed) throws IOException {
+        Map<String, String> addresses = addressesOn(conf, link);
+        addresses.putAll(changed);
+        return ApiJson.MAPPER.valueToTree(Map.of(
+                "link",
+                link,
+                "spare",
+                spareFor(conf, link, changed),
+                "addresses",
+                addresses,
+                "options",
+                conf.linkOptions(link)));
+    }
+
+    /** Returns the address of each node by its name, or an empty one where the node has none. */
+    private static Map<String, String> addressesOn(ClusterConf conf, int link) {
+        Map<String, String> addresses = new TreeMap<>();
+        conf.nodes().forEach(node -> addresses.put(node.name(), node.addresses().getOrDefault(link, "")));
+        return addresses;
     }
 
     @Override

@@ -81,7 +81,12 @@ public final class Removal {
 
     private void evict(ListedNode node, ConfChange change, Operator operator) throws IOException {
         boolean isRunning = ring.members().contains(node.id());
-        if (isRunning && node.votes() > 0) {
+        // An interrupted command may have taken the votes in corosync.conf a moment ago, before the ring has reloaded
+        // it.
+        if (isRunning
+                && (node.votes() > 0
+                        || ring.memberVotes().stream()
+                                .anyMatch(member -> member.nodeId() == node.id() && member.votes() > 0))) {
             requireQuorumWithout(node);
             // so the rest does not miss its vote, and it can never be quorate with the file that it keeps
             operator.advise("taking the votes of node '" + node.name() + "'");

@@ -45,7 +45,7 @@ public final class NodeAddition {
             if (!given.isOn("force")
                     || given.number("nodeid", known.id()) != known.id()
                     || given.number("votes", known.votes()) != known.votes()) {
-                throw new Refusal("can't add existing node '" + name + "'");
+                throw new Refusal(Refusal.Code.NODE_EXISTS, "can't add existing node '" + name + "'");
             }
             return new ListedNode(name, known.id(), known.votes(), addresses);
         }
@@ -58,7 +58,9 @@ public final class NodeAddition {
                         .findFirst()
                         .orElseThrow());
         if (taken.containsKey(id)) {
-            throw new Refusal("corosync: nodeid " + id + " already used by node '" + taken.get(id) + "'");
+            throw new Refusal(
+                    Refusal.Code.NODE_ID_UNUSABLE,
+                    "corosync: nodeid " + id + " already used by node '" + taken.get(id) + "'");
         }
         return new ListedNode(name, id, given.number("votes", 1), addresses);
     }
@@ -72,8 +74,10 @@ public final class NodeAddition {
                         && addresses.stream()
                                 .anyMatch(address -> address.equals(used.getValue())
                                         || (numeric != null && numeric.equals(IpAddress.parseLikeLibc(address))))) {
-                    throw new Refusal("corosync: address '" + used.getValue() + "' already used on link "
-                            + ClusterConf.addressKey(used.getKey()) + " by node '" + other.name() + "'");
+                    throw new Refusal(
+                            Refusal.Code.LINK_ADDRESSES_UNUSABLE,
+                            "corosync: address '" + used.getValue() + "' already used on link "
+                                    + ClusterConf.addressKey(used.getKey()) + " by node '" + other.name() + "'");
                 }
             }
         }
@@ -85,10 +89,13 @@ public final class NodeAddition {
         if (named.isEmpty() || isLegacy) {
             String only = isLegacy ? named.values().iterator().next() : given.text("new_node_ip");
             if (only.isEmpty()) {
-                throw new Refusal("no links and no fallback ip (new_node_ip) given, cannot join cluster");
+                throw new Refusal(
+                        Refusal.Code.LINK_ADDRESSES_UNUSABLE,
+                        "no links and no fallback ip (new_node_ip) given, cannot join cluster");
             }
             if (links.size() != 1) {
                 throw new Refusal(
+                        Refusal.Code.LINK_ADDRESSES_UNUSABLE,
                         isLegacy
                                 ? "cluster has " + links.size() + " links, but only 1 given"
                                 : "no links given but multiple links found on other nodes, fallback only supported on single-link clusters");
@@ -97,10 +104,12 @@ public final class NodeAddition {
         }
         for (int link = 0; link < LinkParameters.MAX_LINKS; link++) {
             if (links.contains(link) != named.containsKey(link)) {
-                throw new Refusal("corosync: link " + link
-                        + (links.contains(link)
-                                ? " exists in cluster config but wasn't specified for new node"
-                                : " specified for new node doesn't exist in cluster config"));
+                throw new Refusal(
+                        Refusal.Code.LINK_ADDRESSES_UNUSABLE,
+                        "corosync: link " + link
+                                + (links.contains(link)
+                                        ? " exists in cluster config but wasn't specified for new node"
+                                        : " specified for new node doesn't exist in cluster config"));
             }
         }
         return named;

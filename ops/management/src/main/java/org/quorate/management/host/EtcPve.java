@@ -3,6 +3,7 @@ package org.quorate.management.host;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.host.StandardPaths;
@@ -16,6 +17,9 @@ public final class EtcPve {
     public static final Path PRIVATE = ROOT.resolve("priv");
     public static final Path NODES = ROOT.resolve("nodes");
     public static final Path COROSYNC_CONF = ROOT.resolve("corosync.conf");
+    /** Proxmox's temporary files end in {@code .tmp.PID}, too, so ours also name their author. */
+    private static final String TEMPORARY = ".pvecm.tmp.";
+
     private static final Path LOCAL = ROOT.resolve("local");
 
     private final Machine machine;
@@ -59,7 +63,7 @@ public final class EtcPve {
 
     private boolean takesAChange() throws IOException {
         try {
-            Path probe = temporary(ROOT.resolve("pvecm"));
+            Path probe = temporary(ROOT.resolve("probe"));
             files.createFile(probe);
             files.delete(probe);
             return true;
@@ -102,7 +106,21 @@ public final class EtcPve {
     /** Not by the pid, which a process on another node may have, too. */
     private Path temporary(Path file) {
         return file.resolveSibling(
-                file.getFileName() + ".tmp." + machine.random().nextInt(Integer.MAX_VALUE));
+                file.getFileName() + TEMPORARY + machine.random().nextInt(Integer.MAX_VALUE));
+    }
+
+    /** Deletes the temporary files that killed commands of any node have left before that time. They may hold private keys. */
+    public void deleteTemporaryFiles(Instant olderThan) throws IOException {
+        for (Path path : files.walk(ROOT)) {
+            if (isTemporary(path) && files.status(path).mtime().toInstant().isBefore(olderThan)) {
+                files.deleteIfExists(path);
+            }
+        }
+    }
+
+    /** Returns whether {@link #write} has made this file, and it has not been renamed yet. */
+    public static boolean isTemporary(Path file) {
+        return String.valueOf(file.getFileName()).contains(TEMPORARY);
     }
 
     /** File by file, for a directory with something in it cannot be renamed here. Goes on where it was interrupted. */

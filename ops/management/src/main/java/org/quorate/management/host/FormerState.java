@@ -17,6 +17,7 @@ import org.quorate.management.spi.FileAccess;
 public final class FormerState {
     private static final Path DATABASE = StandardPaths.PMXCFS_STATE.resolve("config.db");
     private static final Path BACKUPS = StandardPaths.PMXCFS_STATE.resolve("backup");
+    private static final Path UNFINISHED_BACKUP = BACKUPS.resolve("unfinished");
     private static final int BACKUPS_KEPT = 10;
 
     /** Files may have been set aside. */
@@ -44,6 +45,11 @@ public final class FormerState {
         return files.exists(BEGUN);
     }
 
+    /** Returns whether {@link #discard} was interrupted, so that former keys and trees are still on the disk. */
+    public boolean isHalfDiscarded() throws IOException {
+        return files.exists(ASIDE) && !isPending();
+    }
+
     /** Stops both services and leaves the machine with nothing. */
     public void setAside(Operator operator) throws IOException {
         discard();
@@ -63,6 +69,7 @@ public final class FormerState {
             return;
         }
         stopServices();
+        files.deleteIfExists(UNFINISHED_BACKUP);
         if (files.exists(ASIDE)) {
             for (Path file : FILES) {
                 files.deleteTree(file);
@@ -110,18 +117,18 @@ public final class FormerState {
     private void backUp(Operator operator) throws IOException {
         files.createPrivateDirectories(BACKUPS);
         Path backup = BACKUPS.resolve("config-" + machine.time().instant().getEpochSecond() + ".sql.gz");
-        Path unfinished = BACKUPS.resolve("unfinished");
+
         operator.tell("backup old database to '" + backup + "'");
         try {
             int status = machine.programs()
-                    .runIntoGzip(List.of("sqlite3", "-bail", DATABASE.toString(), ".dump"), unfinished);
+                    .runIntoGzip(List.of("sqlite3", "-bail", DATABASE.toString(), ".dump"), UNFINISHED_BACKUP);
             if (status != 0) {
                 throw new Refusal("failed to create backup of pre-join config database - sqlite3 ended with " + status);
             }
-            moveIfThere(unfinished, backup);
+            moveIfThere(UNFINISHED_BACKUP, backup);
         } finally {
 
-            files.deleteIfExists(unfinished);
+            files.deleteIfExists(UNFINISHED_BACKUP);
         }
         List<Path> all = files.filesBelow(BACKUPS).stream()
                 .filter(file -> file.toString().matches(".*/config-[0-9]+\\.sql\\.gz") && !file.equals(backup))

@@ -161,7 +161,15 @@ public record Machine(
             case ConfigurationResult.Accepted accepted ->
                 accepted.configuration().cluster();
             case ConfigurationResult.Refused refused ->
-                throw new Refusal("no node would start with this corosync.conf: " + refused.text());
+                throw new Refusal(codeOf(refused), "no node would start with this corosync.conf: " + refused.text());
+        };
+    }
+
+    private static Refusal.Code codeOf(ConfigurationResult.Refused refused) {
+        return switch (refused.error().code()) {
+            case NODE_ID_MISSING, NODE_ID_TOO_HIGH, DUPLICATE_NODE_ID -> Refusal.Code.NODE_ID_UNUSABLE;
+            case UNEQUAL_LINKS, MIXED_ADDRESS_FAMILIES -> Refusal.Code.LINK_ADDRESSES_UNUSABLE;
+            default -> Refusal.Code.OTHER;
         };
     }
 

@@ -85,7 +85,8 @@ public final class JoinJournal {
 
     /** Whether {@link #recover} has something to do. */
     public static boolean isPending(Machine machine) throws IOException {
-        return machine.files().exists(FILE) || new FormerState(machine).isPending();
+        FormerState former = new FormerState(machine);
+        return machine.files().exists(FILE) || former.isPending() || former.isHalfDiscarded();
     }
 
     /**
@@ -95,7 +96,9 @@ public final class JoinJournal {
      */
     public static boolean recover(Machine machine, Operator operator) throws IOException {
         if (!(ApiJson.parse(machine.files().bytes(FILE)) instanceof ObjectNode json)) {
-            new FormerState(machine).restore();
+            FormerState former = new FormerState(machine);
+            former.restore();
+            former.discard();
             end(machine);
             return false;
         }

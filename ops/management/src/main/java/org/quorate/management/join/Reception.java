@@ -88,7 +88,7 @@ public final class Reception {
         try {
             checkEntry(given, table, answer);
         } catch (Refusal refusal) {
-            table.fail("node list", refusal.text(), remedy(refusal.getMessage()));
+            table.fail("node list", refusal.text(), remedy(refusal.code()));
         }
         List<String> taken = etcPve.guests(EtcPve.NODES).stream()
                 .map(Reception::guestId)
@@ -140,16 +140,15 @@ public final class Reception {
         }
     }
 
-    private static String remedy(String refusal) {
-        if (refusal.contains("existing node")) {
-            return "give this machine another name; or use 'pvecm replace' if it is that node installed anew";
-        }
-        if (refusal.contains("nodeid")) {
-            return "leave --nodeid out, and the lowest free one is taken";
-        }
-        return refusal.contains("link")
-                ? "give one free address of this machine for each link of the cluster: --link0 ADDRESS ..."
-                : "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
+    private static String remedy(Refusal.Code code) {
+        return switch (code) {
+            case NODE_EXISTS ->
+                "give this machine another name; or use 'pvecm replace' if it is that node installed anew";
+            case NODE_ID_UNUSABLE -> "leave --nodeid out, and the lowest free one is taken";
+            case LINK_ADDRESSES_UNUSABLE ->
+                "give one free address of this machine for each link of the cluster: --link0 ADDRESS ...";
+            case OTHER -> "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
+        };
     }
 
     private ListedNode entry(Given given) throws IOException {

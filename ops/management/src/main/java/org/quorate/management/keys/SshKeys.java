@@ -156,9 +156,11 @@ public final class SshKeys {
 
     public void unshareKnownHosts() throws IOException {
         if (files.isLink(HOSTS)) {
-            String known = files.text(HOSTS);
-            files.delete(HOSTS);
-            files.replace(HOSTS, known, "rw-r--r--");
+            // The copy is renamed over the link, so that the file is never missing and does not get the mode of the
+            // link's target.
+            Path copy = HOSTS.resolveSibling(HOSTS.getFileName() + ".pvecm-copy");
+            files.replace(copy, files.text(HOSTS), "rw-r--r--");
+            files.rename(copy, HOSTS);
         }
     }
 

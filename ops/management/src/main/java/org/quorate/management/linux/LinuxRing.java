@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
+import org.quorate.client.ClusterUnavailableException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.PeerLinks;
 import org.quorate.client.ReconnectPolicy;
@@ -19,8 +20,14 @@ import org.quorate.management.spi.Ring;
 /** Reaches corosync through its client sockets. Each call has a connection of its own, because corosync is restarted in between. */
 final class LinuxRing implements Ring {
     @Override
-    public int localNode() throws Refusal {
-        return query(Cluster::localNode);
+    public boolean isRunning() throws Refusal {
+        try (Cluster cluster = connect()) {
+            return cluster.localNode() != 0;
+        } catch (ClusterUnavailableException notRunning) {
+            return false;
+        } catch (ClusterException e) {
+            throw new Refusal("corosync: " + e.getMessage());
+        }
     }
 
     @Override
@@ -84,10 +91,13 @@ final class LinuxRing implements Ring {
         send(cluster -> cluster.administration().kill(node, reason));
     }
 
+    private static Cluster connect() {
+        return Cluster.connect(
+                ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER).withCallTimeout(Duration.ofSeconds(15)));
+    }
+
     private static <T> T query(Function<Cluster, T> question) throws Refusal {
-        ConnectOptions options =
-                ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER).withCallTimeout(Duration.ofSeconds(15));
-        try (Cluster cluster = Cluster.connect(options)) {
+        try (Cluster cluster = connect()) {
             return question.apply(cluster);
         } catch (ClusterException e) {
             throw new Refusal("corosync: " + e.getMessage());

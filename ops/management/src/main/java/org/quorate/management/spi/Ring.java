@@ -7,9 +7,10 @@ import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 
-/** The corosync of a machine, Quorate's or the original. Every call throws a {@link Refusal} if it does not run or does not answer. */
+/** The corosync of a machine, Quorate's or the original. Unless stated otherwise, a call throws a {@link Refusal} if it does not run or does not answer. */
 public interface Ring {
-    int localNode() throws Refusal;
+    /** Returns false if no corosync accepts a connection. One that accepts it and does not answer is an error. */
+    boolean isRunning() throws Refusal;
 
     boolean isQuorate() throws Refusal;
 
@@ -36,14 +37,6 @@ public interface Ring {
 
     /** Makes the corosync of another node exit. */
     void kill(int node, String reason) throws Refusal;
-
-    default boolean isRunning() {
-        try {
-            return localNode() != 0;
-        } catch (Refusal silent) {
-            return false;
-        }
-    }
 
     /** Whether it runs without quorum. The mount says so too, but only when the file system has heard of it. */
     default boolean lacksQuorum() throws Refusal {
