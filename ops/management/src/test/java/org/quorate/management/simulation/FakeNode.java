@@ -1,0 +1,219 @@
+package org.quorate.management.simulation;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
+import org.quorate.host.ApiClient;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.api.Upkeep;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.Machine;
+import org.quorate.management.x509.Pem;
+
+/** A simulated machine with the package installed. */
+final class FakeNode {
+    private static final Duration BOOT_TIME = Duration.ofSeconds(30);
+    private static final Duration IDLE_UPKEEP = Duration.ofSeconds(60);
+    private static final Map<String, String> FINGERPRINTS = new ConcurrentHashMap<>();
+
+    /** A command line of {@code pvecm}. */
+    @FunctionalInterface
+    interface Command {
+        void run(Machine machine, Operator operator) throws IOException;
+    }
+
+    final FakeCluster cluster;
+    /** Identifies the machine, also after it has been renamed. */
+    final String label;
+
+    final List<IpAddress> addresses;
+    final NavigableMap<String, Entry> disk;
+    final FakeFiles files = new FakeFiles(this, this);
+    final FakePmxcfs pmxcfs = new FakePmxcfs(this);
+    final FakeUnits units = new FakeUnits(this);
+    final FakeEnvironment environment = new FakeEnvironment(this);
+    final Map<Path, Object> locks = new HashMap<>();
+    final List<FakeNetwork.Socket> sockets = new ArrayList<>();
+    final List<FakeProcess> processes = new ArrayList<>();
+    String hostName = "";
+    boolean isOn;
+
+    @Nullable
+    FakeCorosync corosync;
+
+    private @Nullable FakeProcess service;
+    private @Nullable FakeProcess inspector;
+    private @Nullable Upkeep upkeep;
+    private boolean isInUpkeep;
+    private long changesAtUpkeep = -1;
+    private Instant nextUpkeep = Instant.MIN;
+    private String fingerprint = "self-signed";
+
+    FakeNode(FakeCluster cluster, String label, List<IpAddress> addresses, NavigableMap<String, Entry> disk) {
+        this.cluster = cluster;
+        this.label = label;
+        this.addresses = addresses;
+        this.disk = disk;
+    }
+
+    /** Gives the machine the disk of a new installation. */
+    void install(String name) {
+        for (String directory :
+                List.of("/etc/pve", "/etc/corosync", "/etc/cron.d", "/run/pve-cluster", "/var/lib/pve-cluster")) {
+            putDirectory(directory);
+        }
+        put("/etc/hostname", name + '\n');
+        put("/etc/hosts", "127.0.0.1 localhost\n");
+        put("/etc/ssh/sshd_config", "#PermitRootLogin prohibit-password\n");
+        put("/etc/ssh/ssh_host_rsa_key.pub", "ssh-rsa AAAAhost" + label + '\n');
+        put("/root/.ssh/authorized_keys", "ssh-rsa AAAAadmin" + label + " admin@desk\n");
+    }
+
+    /** Writes a file to the disk, with its directories. */
+    void put(String path, String content) {
+        putDirectory(path.substring(0, path.lastIndexOf('/')));
+        disk.put(path, Entry.file(content, cluster.now()));
+        cluster.onDiskChange(path);
+    }
+
+    private void putDirectory(String path) {
+        if (!path.isEmpty() && disk.putIfAbsent(path, Entry.directory(label, cluster.now())) == null) {
+            putDirectory(path.substring(0, path.lastIndexOf('/')));
+        }
+    }
+
+    ConfSummary confOnDisk() {
+        return ConfSummary.of(files.content(StandardPaths.COROSYNC_CONF));
+    }
+
+    /** @param catchesUp false saves time where the machine is known to have the newest corosync.conf */
+    void boot(boolean catchesUp) {
+        isOn = true;
+        hostName = files.content(Path.of("/etc/hostname")).strip();
+        disk.subMap("/run/pve-cluster/", "/run/pve-cluster0").clear();
+        pmxcfs.start();
+        boolean _ = units.startCorosync(catchesUp);
+    }
+
+    void switchOff() {
+        isOn = false;
+        processes.forEach(FakeProcess::die);
+        processes.clear();
+        fingerprint = "self-signed";
+        pmxcfs.stop();
+        units.stop("corosync");
+    }
+
+    void cutPower() {
+        console(false).tell("[the power is cut]");
+        cluster.checker.onPowerCut(this);
+        switchOff();
+        cluster.after(BOOT_TIME, () -> boot(true));
+    }
+
+    /** Returns the process of quorate-api, which systemd restarts if it was killed. */
+    FakeProcess service() {
+        if (service == null || service.isDead()) {
+            service = new FakeProcess(this, FakeProcess.Role.SERVICE);
+            upkeep = new Upkeep(service.machine, console(false));
+            nextUpkeep = Instant.MIN;
+        }
+        return service;
+    }
+
+    /** Returns a view of this machine in which no fault strikes. */
+    Machine inspector() {
+        if (inspector == null || inspector.isDead()) {
+            inspector = new FakeProcess(this, FakeProcess.Role.UNIT);
+        }
+        return inspector.machine;
+    }
+
+    /** Runs the real {@link Upkeep}. To save time it is skipped for up to a minute while nothing changes in the cluster. */
+    void runUpkeep() {
+        if (!isOn || isInUpkeep) {
+            return;
+        }
+        FakeProcess _ = service();
+        if (changesAtUpkeep == cluster.changes && cluster.now().isBefore(nextUpkeep)) {
+            return;
+        }
+        changesAtUpkeep = cluster.changes;
+        nextUpkeep = cluster.now().plus(IDLE_UPKEEP);
+        isInUpkeep = true;
+        try {
+            Objects.requireNonNull(upkeep).run();
+        } catch (FakeProcess.Killed killed) {
+            console(false).tell("[the service is killed]");
+        } finally {
+            isInUpkeep = false;
+        }
+    }
+
+    /** The service keeps its last certificate while it cannot read another. */
+    String servedFingerprint() {
+        String pem = files.content(EtcPve.NODES.resolve(hostName).resolve("pve-ssl.pem"));
+        if (!pem.isEmpty()) {
+            fingerprint = FINGERPRINTS.computeIfAbsent(
+                    pem,
+                    _ -> ApiClient.fingerprint(
+                            Pem.certificates(pem.getBytes(ISO_8859_1)).getFirst()));
+        }
+        return fingerprint;
+    }
+
+    /** Runs a command in a process of its own, and returns whether it reports success. */
+    boolean run(Command command) {
+        FakeProcess process = new FakeProcess(this, FakeProcess.Role.COMMAND);
+        Operator operator = console(false);
+        try {
+            command.run(process.machine, operator);
+            return true;
+        } catch (IOException e) {
+            operator.warn("[the command fails] " + Refusal.of(e).text());
+            return false;
+        } catch (FakeProcess.Killed killed) {
+            operator.warn("[the command is killed]");
+            return false;
+        } finally {
+            process.die();
+        }
+    }
+
+    /** Returns an operator who knows the password and confirms nothing. */
+    Operator console(boolean wantsClassic) {
+        return new Operator() {
+            @Override
+            public void tell(String line) {
+                cluster.transcript.add(label + ": " + line);
+                if (line.contains("internal error")) {
+                    throw new AssertionError(line);
+                }
+            }
+
+            @Override
+            public boolean wantsClassic() {
+                return wantsClassic;
+            }
+
+            @Override
+            public String password(String question) {
+                return FakeHttps.PASSWORD;
+            }
+        };
+    }
+}

@@ -1,0 +1,129 @@
+package org.quorate.management.simulation;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.quorate.config.reading.ConfigurationResult;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.simulation.Entry.Tree;
+import org.quorate.management.spi.FileAccess;
+
+/** The pmxcfs of a simulated machine (spec 60 §1.3, §8.3). A change reaches all members of the ring at once. */
+final class FakePmxcfs {
+    static final String DATABASE = "/var/lib/pve-cluster/config.db";
+    static final String CLUSTER_MARKER = "/var/lib/pve-cluster/cluster";
+
+    private static final String CONF = EtcPve.COROSYNC_CONF.toString();
+    private static final Duration RELOAD_DELAY = Duration.ofSeconds(1);
+
+    private final FakeNode node;
+    private @Nullable Tree tree;
+    private boolean isInClusterMode;
+
+    FakePmxcfs(FakeNode node) {
+        this.node = node;
+    }
+
+    boolean isMounted() {
+        return tree != null;
+    }
+
+    boolean isWritable() {
+        return isMounted() && (!isInClusterMode || (node.corosync != null && node.corosync.votequorum.isQuorate()));
+    }
+
+    boolean isInClusterMode() {
+        return isMounted() && isInClusterMode;
+    }
+
+    Tree tree() {
+        return Objects.requireNonNull(tree);
+    }
+
+    void start() {
+        if (isMounted()) {
+            return;
+        }
+        Entry database = node.disk.get(DATABASE);
+        Entry conf = node.disk.get(StandardPaths.COROSYNC_CONF.toString());
+        store(
+                database == null
+                        ? new Tree(0, new TreeMap<>(conf == null ? Map.of() : Map.of(CONF, conf)))
+                        : Objects.requireNonNull(database.tree()));
+        isInClusterMode = tree().entries().containsKey(CONF);
+        if (isInClusterMode) {
+            node.put(CLUSTER_MARKER, "");
+        }
+        exchangeState();
+    }
+
+    void stop() {
+        tree = null;
+    }
+
+    void change(Consumer<Map<String, Entry>> change) {
+        Tree before = tree();
+        Tree next = new Tree(before.version() + 1, new TreeMap<>(before.entries()));
+        change.accept(next.entries());
+        group().forEach(member -> member.store(next));
+        if (!Objects.equals(before.entries().get(CONF), next.entries().get(CONF))) {
+            distributeConf();
+        }
+    }
+
+    /** Gives all members the newest tree, as after a change of the membership. */
+    void exchangeState() {
+        if (isMounted()) {
+            Tree newest = group().stream()
+                    .map(FakePmxcfs::tree)
+                    .max(Comparator.comparingLong(Tree::version))
+                    .orElseThrow();
+            group().forEach(member -> member.store(newest));
+            distributeConf();
+        }
+    }
+
+    private List<FakePmxcfs> group() {
+        return isInClusterMode && node.corosync != null
+                ? node.corosync.ring.stream()
+                        .map(member -> member.node.pmxcfs)
+                        .filter(FakePmxcfs::isInClusterMode)
+                        .toList()
+                : List.of(this);
+    }
+
+    private void store(Tree next) {
+        tree = next;
+        node.disk.put(DATABASE, new Entry(FileAccess.Type.FILE, "", node.cluster.now(), "", next));
+        node.cluster.changes++;
+    }
+
+    /** If every member accepts the corosync.conf of the tree, each writes it to its disk, and the ring reloads it a second later. */
+    private void distributeConf() {
+        Entry conf = tree().entries().get(CONF);
+        if (conf == null
+                || !group().stream()
+                        .allMatch(member ->
+                                member.node.environment.read(conf.bytes()) instanceof ConfigurationResult.Accepted)) {
+            return;
+        }
+        long version = ConfSummary.of(conf.content()).version();
+        for (FakePmxcfs member : group()) {
+            FakeNode other = member.node;
+            if (other.confOnDisk().version() <= version
+                    && !other.files.content(StandardPaths.COROSYNC_CONF).equals(conf.content())) {
+                other.put(StandardPaths.COROSYNC_CONF.toString(), conf.content());
+            }
+            FakeCorosync corosync = other.corosync;
+            if (corosync != null && corosync.version() < version) {
+                node.cluster.after(RELOAD_DELAY, corosync::reloadRingIfBehind);
+            }
+        }
+    }
+}

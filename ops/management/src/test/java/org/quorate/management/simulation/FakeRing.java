@@ -1,0 +1,102 @@
+package org.quorate.management.simulation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.base.StatusCode;
+import org.quorate.client.VoteInfo;
+import org.quorate.management.Refusal;
+import org.quorate.management.spi.Ring;
+import org.quorate.services.votequorum.VotequorumInfo;
+
+/** The client interface of a simulated machine's corosync. */
+record FakeRing(FakeNode node) implements Ring {
+    private FakeCorosync corosync() throws Refusal {
+        if (node.corosync == null) {
+            throw new Refusal("corosync: not running");
+        }
+        return node.corosync;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return node.corosync != null;
+    }
+
+    @Override
+    public boolean isQuorate() throws Refusal {
+        return corosync().votequorum.isQuorate();
+    }
+
+    @Override
+    public List<Integer> members() throws Refusal {
+        return corosync().ring.stream().map(member -> member.id).toList();
+    }
+
+    @Override
+    public VoteInfo votes() throws Refusal {
+        return convert(corosync().info(0));
+    }
+
+    @Override
+    public List<VoteInfo> memberVotes() throws Refusal {
+        return members().stream().map(corosync()::info).map(FakeRing::convert).toList();
+    }
+
+    @Override
+    public Map<Integer, List<Integer>> connectedLinks() throws Refusal {
+        FakeCorosync own = corosync();
+        return own.ring.stream().collect(Collectors.toMap(member -> member.id, own::linksTo));
+    }
+
+    @Override
+    public long version() throws Refusal {
+        return corosync().version();
+    }
+
+    @Override
+    public void setVotes(int id, int votes) throws Refusal {
+        deliver(corosync().votequorum.setVotes(id, votes));
+    }
+
+    @Override
+    public void setExpectedVotes(int votes) throws Refusal {
+        deliver(corosync().votequorum.setExpectedVotes(votes));
+    }
+
+    @Override
+    public void kill(int id, String reason) throws Refusal {
+        corosync().ring.stream()
+                .filter(member -> member.id == id)
+                .findFirst()
+                .orElseThrow(() -> new Refusal("corosync: no such member"))
+                .node
+                .units
+                .stop("corosync");
+    }
+
+    private void deliver(StatusCode status) throws Refusal {
+        if (status != StatusCode.OK) {
+            throw new Refusal("corosync: " + status);
+        }
+        corosync().deliver();
+        node.cluster.formRings();
+    }
+
+    private static VoteInfo convert(VotequorumInfo info) {
+        Set<VoteInfo.Flag> flags =
+                info.has(VotequorumInfo.QDEVICE_CAST_VOTE) ? Set.of(VoteInfo.Flag.DEVICE_CAST_VOTE) : Set.of();
+        return new VoteInfo(
+                info.nodeId(),
+                VoteInfo.State.valueOf(info.state().name()),
+                info.votes(),
+                info.expectedVotes(),
+                info.highestExpected(),
+                info.totalVotes(),
+                info.quorum(),
+                flags,
+                info.qdeviceVotes(),
+                info.qdeviceName());
+    }
+}

@@ -1,0 +1,55 @@
+package org.quorate.management.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.management.change.Creation;
+import org.quorate.management.keys.Tickets;
+
+/** The member chooses its advice by the code of a refusal, so words in a name or a message do not mislead it. */
+class JoinAdviceTest {
+    @ParameterizedTest
+    @CsvSource({
+        "a, 2, link0, 10.0.0.2, 0, give this machine another name",
+        "uplink, 1, link0, 10.0.0.2, 0, leave --nodeid out",
+        "b, 2, link0, 10.0.0.1, 0, give one free address",
+        "b, 2, link1, 10.0.1.2, 0, give one free address",
+        "b, 2, link0, fd00::2, 0, give one free address",
+        "uplink, 2, link0, 10.0.0.2, 1, compare with /etc/pve/corosync.conf",
+    })
+    void aRefusedNodeGetsTheAdviceForItsMistake(
+            String name, String id, String link, String address, String replaces, String advice) throws IOException {
+        FakeCluster cluster = new FakeCluster();
+        FakeNode member = cluster.addMachine("a", "a", 1);
+        new Creation(member.inspector()).run(Scenarios.given("clustername", "lab"), member.console(false));
+
+        JsonNode checks = member.service()
+                .api()
+                .answer(
+                        Tickets.ROOT,
+                        "POST",
+                        "/quorate/join/check",
+                        Map.of(
+                                "node",
+                                name,
+                                "nodeid",
+                                id,
+                                link,
+                                address,
+                                "replace",
+                                replaces,
+                                "apiversion",
+                                "1",
+                                "attempt",
+                                "first"))
+                .path("checks");
+
+        JsonNode last = checks.get(checks.size() - 1);
+        assertThat(last.path("verdict").asText()).isEqualTo("FAILED");
+        assertThat(last.path("remedy").asText()).startsWith(advice);
+    }
+}

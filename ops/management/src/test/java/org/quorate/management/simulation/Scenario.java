@@ -1,0 +1,56 @@
+package org.quorate.management.simulation;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An operation on a prepared cluster, with its documented recovery.
+ *
+ * @param start it is only ever copied
+ * @param peer another machine that takes part, or empty if there is none
+ * @param recovery what the manual tells the operator to do after the command has failed or was killed
+ * @param endsByItself whether the upkeep alone must complete the operation or roll it back
+ * @param leftovers each leaves what the manual says that a failed attempt may leave
+ * @param assertedOff the machines of which the operator asserts that they are off, as the manual demands for this operation
+ */
+record Scenario(
+        String name,
+        FakeCluster start,
+        Operation operation,
+        String peer,
+        Operation recovery,
+        boolean endsByItself,
+        List<Operation> leftovers,
+        Set<String> assertedOff) {
+    /** Runs commands, and returns whether the last reports success. */
+    @FunctionalInterface
+    interface Operation {
+        boolean run(FakeCluster cluster);
+    }
+
+    /** Creates a scenario whose recovery is to run the same command again. */
+    static Scenario of(String name, FakeCluster start, String peer, Operation operation) {
+        return new Scenario(name, start, operation, peer, operation, false, List.of(), Set.of());
+    }
+
+    Scenario recoveredBy(Operation other) {
+        return new Scenario(name, start, operation, peer, other, endsByItself, leftovers, assertedOff);
+    }
+
+    Scenario endingByItself() {
+        return new Scenario(name, start, operation, peer, recovery, true, leftovers, assertedOff);
+    }
+
+    Scenario mayLeave(Operation... operations) {
+        return new Scenario(name, start, operation, peer, recovery, endsByItself, List.of(operations), assertedOff);
+    }
+
+    Scenario assertingOff(String... labels) {
+        return new Scenario(name, start, operation, peer, recovery, endsByItself, leftovers, Set.of(labels));
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

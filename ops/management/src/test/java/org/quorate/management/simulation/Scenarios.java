@@ -1,0 +1,298 @@
+package org.quorate.management.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.Given;
+import org.quorate.management.Operator;
+import org.quorate.management.Refusal;
+import org.quorate.management.Signature;
+import org.quorate.management.ValueFormat;
+import org.quorate.management.change.CertificateUpdate;
+import org.quorate.management.change.Creation;
+import org.quorate.management.change.DeviceSetup;
+import org.quorate.management.change.ExpectedVotes;
+import org.quorate.management.change.Leaving;
+import org.quorate.management.change.LinkChange;
+import org.quorate.management.change.Removal;
+import org.quorate.management.change.Renaming;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.MachineLock;
+import org.quorate.management.join.Joining;
+import org.quorate.management.join.Reception;
+import org.quorate.management.keys.Invitation;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.keys.SshKeys;
+import org.quorate.management.peer.SshPeer;
+import org.quorate.management.simulation.Scenario.Operation;
+import org.quorate.management.spi.FileAccess;
+
+/** Every operation of {@code pvecm} that changes a cluster. The machines are a, b and c, and clusters have two links. */
+final class Scenarios {
+    private static final String FIRST = "10.0.0.1";
+
+    private Scenarios() {}
+
+    static List<Scenario> all() {
+        FakeCluster alone = new FakeCluster();
+        FakeNode _ = alone.addMachine("a", "a", 1);
+        Operation create = on(
+                "a",
+                (machine, operator) -> new Creation(machine)
+                        .run(given("clustername", "lab", "link0", FIRST, "link1", "10.0.1.1,priority=20"), operator));
+        FakeCluster beforeB = withMachine(after(alone, create), "b", "b", 2);
+        FakeCluster two = after(beforeB, add("b"));
+        FakeCluster beforeC = withMachine(two, "c", "c", 3);
+        FakeCluster three = after(
+                beforeC,
+                add("c"),
+                write("b", "nodes/b/qemu-server/100.conf"),
+                write("b", "nodes/b/config"),
+                write("c", "nodes/c/config"));
+        return Stream.of(
+                        List.of(Scenario.of("create", alone, "", create)),
+                        joins(beforeB, beforeC, three),
+                        removals(two, three),
+                        changes(three),
+                        devices(two))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Scenario> joins(FakeCluster beforeB, FakeCluster beforeC, FakeCluster three) {
+        List<Invitation> issued = new ArrayList<>();
+        FakeCluster invited =
+                after(beforeC, on("a", (machine, _) -> issued.add(Invitation.issue(machine, Duration.ofDays(7)))));
+        Invitation invitation = issued.getFirst();
+        Operation addNode = on(
+                "a",
+                (machine, operator) -> new Reception(machine, operator)
+                        .addNode(given("node", "c", "link0", "10.0.0.3", "link1", "10.0.1.3")));
+        FakeCluster reinstalled = withMachine(switchedOff(three, "b"), "new-b", "b", 2);
+        return List.of(
+                Scenario.of(
+                                "add a second node with a guest by password",
+                                after(beforeB, write("b", "nodes/b/lxc/200.conf")),
+                                "a",
+                                add("b", "force", "1"))
+                        .endingByItself(),
+                Scenario.of("add by invitation", invited, "a", add("c", "invite", invitation.text()))
+                        .endingByItself()
+                        .mayLeave(on(
+                                "a",
+                                (machine, _) ->
+                                        Invitation.claim(machine, Invitation.userOf(invitation.secret()), "c"))),
+                Scenario.of(
+                                "add --use_ssh",
+                                after(beforeC, on("c", (machine, _) -> new SshKeys(machine).prepareClient())),
+                                "a",
+                                add("c", "use_ssh", "1"))
+                        .endingByItself()
+                        .mayLeave(on("c", (machine, _) -> SshPeer.login(machine, FIRST))),
+                Scenario.of("add --classic", beforeC, "a", add("c", "classic", "1"))
+                        .recoveredBy(cluster -> isJoined(cluster.node("c"))
+                                || add("c", "classic", "1", "force", "1").run(cluster))
+                        .mayLeave(
+                                cluster -> addNode.run(cluster) && delnode("c").run(cluster)),
+                Scenario.of("replace", reinstalled, "a", join("new-b", true, Map.of()))
+                        .endingByItself()
+                        .assertingOff("b"));
+    }
+
+    private static List<Scenario> removals(FakeCluster two, FakeCluster three) {
+        return List.of(
+                Scenario.of("delnode of one of three", three, "c", delnode("c")),
+                Scenario.of("delnode of one of two", two, "b", delnode("b")),
+                Scenario.of(
+                        "delnode of a node that is off and has a guest", switchedOff(three, "b"), "c", delnode("b")),
+                leave("leave as one of three", three, "c", "a"),
+                leave("leave as the creator of a cluster of two", two, "a", "b"));
+    }
+
+    private static Scenario leave(String name, FakeCluster start, String leaver, String other) {
+        Operation leave = on(leaver, (machine, operator) -> new Leaving(machine).run(true, operator));
+        Operation delnode = on(other, (machine, operator) -> new Removal(machine).run(leaver, operator));
+        return Scenario.of(name, start, other, leave).recoveredBy(cluster -> {
+            // Its messages name this command for a node that the cluster still lists.
+            boolean hasLeft = leave.run(cluster);
+            return delnode.run(cluster) && (hasLeft || leave.run(cluster));
+        });
+    }
+
+    private static List<Scenario> changes(FakeCluster three) {
+        FakeCluster named = three.copy();
+        named.addName("second", named.node("b"));
+        FakeCluster damaged = after(
+                three, on("a", (machine, _) -> machine.etcPve().write(EtcPve.PRIVATE.resolve("pve-root-ca.key"), "")));
+        Map<String, String> third = Map.of("a", "10.0.2.1", "b", "10.0.2.2", "c", "10.0.2.3");
+        return List.of(
+                Scenario.of(
+                        "rename",
+                        named,
+                        "a",
+                        on("b", (machine, operator) -> new Renaming(machine).run("second", operator))),
+                Scenario.of("address add", three, "b", address(change -> change.add(2, third))),
+                Scenario.of("address change", three, "b", address(change -> change.move(1, Map.of("b", "10.0.2.2")))),
+                Scenario.of("address remove", three, "b", address(change -> change.remove(1))),
+                Scenario.of(
+                                "expected --others-are-off",
+                                switchedOff(switchedOff(three, "b"), "c"),
+                                "",
+                                on("a", (machine, operator) -> new ExpectedVotes(machine).set(1, true, operator)))
+                        .assertingOff("b", "c"),
+                Scenario.of("updatecerts --force", three, "", updatecerts("force", "1")),
+                Scenario.of("updatecerts with a damaged key of the CA", damaged, "", updatecerts()));
+    }
+
+    private static List<Scenario> devices(FakeCluster two) {
+        Operation byInvitation = cluster -> {
+            String secret = HexFormat.of().formatHex(Secrets.random(cluster.random, 20));
+            cluster.qnetdInvitations.add(secret);
+            return setUpDevice("invite", "qnetd1/lab/" + FakeCluster.QNETD + "/5403/" + "0".repeat(64) + '/' + secret)
+                    .run(cluster);
+        };
+        Operation bySsh = setUpDevice("address", FakeCluster.QNETD);
+        Operation removeAgain = cluster -> {
+            FakeNode first = cluster.node("a");
+            FakeNode second = cluster.node("b");
+            if (second.corosync == null) {
+                assertThat(first.run((machine, operator) -> new ExpectedVotes(machine).set(1, false, operator)))
+                        .as("expected is refused")
+                        .isFalse();
+                second.put(StandardPaths.COROSYNC_CONF.toString(), first.files.content(StandardPaths.COROSYNC_CONF));
+                boolean _ = second.units.systemctl(List.of("start", "corosync"));
+                cluster.idle();
+            }
+            return removeDevice().run(cluster);
+        };
+        FakeCluster withDevice = after(two, byInvitation);
+        FakeCluster lastNode = switchedOff(withDevice, "b");
+        lastNode.isQnetdUp = false;
+        return List.of(
+                Scenario.of("qdevice setup --invite", two, "b", byInvitation),
+                Scenario.of("qdevice setup by ssh", two, "b", bySsh).recoveredBy(cluster -> {
+                    boolean _ = removeDevice().run(cluster);
+                    return setUpDevice("address", FakeCluster.QNETD, "force", "1")
+                            .run(cluster);
+                }),
+                Scenario.of("qdevice remove after --invite", withDevice, "b", removeDevice())
+                        .recoveredBy(removeAgain),
+                Scenario.of("qdevice remove after ssh", after(two, bySsh), "b", removeDevice())
+                        .recoveredBy(removeAgain),
+                Scenario.of("qdevice remove --others-are-off", lastNode, "", removeDevice("others-are-off", "1"))
+                        .assertingOff("b"));
+    }
+
+    private static Operation on(String label, FakeNode.Command command) {
+        return cluster -> cluster.node(label).run(command);
+    }
+
+    private static Operation add(String label, String... options) {
+        return cluster -> {
+            Map<String, String> values = pairs(options);
+            values.put("link0", cluster.node(label).addresses.get(0).toString());
+            values.put("link1", cluster.node(label).addresses.get(1).toString());
+            return join(label, false, values).run(cluster);
+        };
+    }
+
+    private static Operation join(String label, boolean replaces, Map<String, String> options) {
+        return cluster -> {
+            Map<String, String> values = new HashMap<>(options);
+            values.put("hostname", FIRST);
+            values.put("fingerprint", cluster.node("a").servedFingerprint());
+            Operator operator = cluster.node(label).console(options.containsKey("classic"));
+            return cluster.node(label)
+                    .run((machine, _) -> new Joining(machine, given(values), replaces, operator).run());
+        };
+    }
+
+    private static boolean isJoined(FakeNode node) {
+        return node.pmxcfs.isInClusterMode() && !node.disk.containsKey("/var/lib/pve-cluster/join.json");
+    }
+
+    private static Operation delnode(String name) {
+        return on("a", (machine, operator) -> new Removal(machine).run(name, operator));
+    }
+
+    @FunctionalInterface
+    private interface LinkCommand {
+        void run(LinkChange change) throws IOException;
+    }
+
+    private static Operation address(LinkCommand command) {
+        return on("a", (machine, operator) -> {
+            try (FileAccess.Lock _ = MachineLock.take(machine, operator);
+                    LinkChange change = new LinkChange(machine, operator)) {
+                command.run(change);
+            }
+        });
+    }
+
+    private static Operation updatecerts(String... options) {
+        return on("a", (machine, operator) -> new CertificateUpdate(machine).run(given(options), operator));
+    }
+
+    private static Operation setUpDevice(String... options) {
+        return on("a", (machine, operator) -> new DeviceSetup(machine, given(options), operator).setUp());
+    }
+
+    private static Operation removeDevice(String... options) {
+        return on("a", (machine, operator) -> new DeviceSetup(machine, given(options), operator).remove());
+    }
+
+    private static Operation write(String label, String file) {
+        return on(label, (machine, _) -> machine.etcPve().write(EtcPve.ROOT.resolve(file), "content of " + file));
+    }
+
+    private static FakeCluster after(FakeCluster start, Operation... operations) {
+        FakeCluster cluster = start.copy();
+        for (Operation operation : operations) {
+            assertThat(operation.run(cluster))
+                    .as("%s", String.join("\n", cluster.transcript))
+                    .isTrue();
+            cluster.idle();
+        }
+        return cluster;
+    }
+
+    private static FakeCluster withMachine(FakeCluster start, String label, String name, int number) {
+        FakeCluster cluster = start.copy();
+        FakeNode _ = cluster.addMachine(label, name, number);
+        return cluster;
+    }
+
+    private static FakeCluster switchedOff(FakeCluster start, String label) {
+        FakeCluster cluster = start.copy();
+        cluster.node(label).switchOff();
+        return cluster;
+    }
+
+    private static Map<String, String> pairs(String... words) {
+        Map<String, String> values = new HashMap<>();
+        for (int index = 0; index < words.length; index += 2) {
+            values.put(words[index], words[index + 1]);
+        }
+        return values;
+    }
+
+    static Given given(String... words) throws Refusal {
+        return given(pairs(words));
+    }
+
+    private static Given given(Map<String, String> values) throws Refusal {
+        Signature signature = Signature.NONE;
+        for (String name : values.keySet()) {
+            signature = signature.optional(name, ValueFormat.TEXT);
+        }
+        return signature.check(values);
+    }
+}
