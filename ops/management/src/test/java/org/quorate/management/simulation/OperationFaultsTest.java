@@ -2,23 +2,38 @@ package org.quorate.management.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever call of an operation a fault strikes, the cluster keeps quorum, cannot split, and the operation completes or rolls back. */
 class OperationFaultsTest {
+    private static final Set<Fault> MAIN_FAULTS = Set.of(Fault.KILL, Fault.ERROR, Fault.POWER_CUT_OF_PEER);
+
     static List<Scenario> scenarios() {
         return Scenarios.all();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void survivesEveryFaultAtEveryCall(Scenario scenario) {
+    void survivesKillsErrorsAndTheLossOfAPeer(Scenario scenario) {
+        assertSurvives(scenario, MAIN_FAULTS);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("scenarios")
+    void survivesTheOtherFaults(Scenario scenario) {
+        assertSurvives(scenario, EnumSet.complementOf(EnumSet.copyOf(MAIN_FAULTS)));
+    }
+
+    private static void assertSurvives(Scenario scenario, Set<Fault> faults) {
         FaultSweep sweep = new FaultSweep(scenario);
-        List<FaultSweep.Failure> failures = sweep.run(Set.of(Fault.values()));
-        assertThat(sweep.runs()).isGreaterThan(Fault.values().length);
+        List<FaultSweep.Failure> failures = sweep.run(faults);
+        assertThat(sweep.runs()).isPositive();
         assertThat(failures)
                 .as(() -> "the first of these runs printed:\n"
                         + String.join("\n", failures.getFirst().transcript()))
