@@ -17,13 +17,13 @@ say() {
     printf 'check: %d:%02d %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"
 }
 
-# Runs a command with its output in the log $1, and shows which modules and test classes it has finished.
+# Runs a command with its output in the log $1, and shows which test classes it has finished, and what it has cost.
 logged() {
-    local name=$1 line
+    local name=$1 line TIMEFORMAT='%0U+%0S s of CPU time'
     shift
     # A background job ignores SIGINT, and would outlive Ctrl-C.
-    env --default-signal=INT "$@" 2>&1 </dev/null | tee -a "$logs/$name.log" |
-        grep --line-buffered -E 'Tests run: .* -- in |Building Quorate |^\[interop\] .*seed|seeds? ' |
+    { time env --default-signal=INT "$@" </dev/null; } 2>&1 | tee -a "$logs/$name.log" |
+        grep --line-buffered -E 'Tests run: .* -- in |^[0-9+]+ s of CPU time$' |
         while read -r line; do
             say "$name: ${line#\[*\] }"
         done
@@ -82,7 +82,7 @@ prepare_machine() {
 # Makes the package once, and lets the system tests run its programs: they are what ships, and start from their AOT caches.
 use_package() {
     local out=$logs/package
-    logged package nice -n -5 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
+    logged package nice -n -15 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
     rm -rf "$out/files" && dpkg-deb -x "$out"/quorate_*.deb "$out/files" || return
     maven_options+=("-Dinterop.package=$(echo "$out"/quorate_*.deb)" -Dinterop.quorate=/usr/lib/quorate/quorate)
     # The caches fit only the package's own place. The mounts are private, so an installation on this machine stays as it is.
@@ -94,7 +94,7 @@ use_package() {
 }
 
 run_lanes() {
-    start unit lane unit 0 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
+    start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
     start core lane core 19 2 '' '^core/'
     start architecture lane architecture 19 1 '' '^tests/architecture$'
     # A single class is quicker without the package, or makes it itself.
@@ -102,7 +102,7 @@ run_lanes() {
         use_package || failed_steps+=(package)
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
-        start machines lane machines -5 3 '&machines' '^tests/system$'
+        start machines lane machines -10 2 '&machines' '^tests/system$'
         start rings lane rings -10 3 '&!machines' '^tests/system$'
     fi
     finish_steps
@@ -114,7 +114,7 @@ run_selection() {
     flock -n 8 || die "another ./check is running in this tree"
     rm -rf "$logs"/*.log ./*/*/target/surefire-reports
     [ ${#selected[@]} -gt 0 ] || return 0
-    say "the logs go to ${logs#"$root"/}"
+    say "building; the logs go to ${logs#"$root"/}"
     {
         ! is_privileged || start packages prepare_machine
         start build logged build mvn "${maven_options[@]}" -T 1C -pl "$(joined "${!selected[@]}")" -am verify -DskipTests

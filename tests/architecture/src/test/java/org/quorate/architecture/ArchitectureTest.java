@@ -7,7 +7,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -19,12 +22,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The rules of docs/internals/architecture.md. They are stated by folder, so a new module or package falls under them by its place. */
 class ArchitectureTest {
@@ -95,6 +100,30 @@ class ArchitectureTest {
                 "org.quorate.diagnosis.history..");
     }
 
+    /** Paths and the exceptions of files are only data there, so this rule is narrower than that of {@code core}. */
+    @Test
+    void theOperationsOfManagementReachTheMachineOnlyThroughItsInterfaces() {
+        Pattern direct = Pattern.compile(String.join(
+                "|",
+                "java\\.nio\\.(file\\.Files\\.|channels\\.)",
+                "java\\.net\\.\\w*(Socket|Connection|NetworkInterface)",
+                "java\\.io\\.File",
+                "java\\.lang\\.(Thread\\.|Process|System\\.(nanoTime|currentTimeMillis))",
+                "java\\.time\\..*\\.now\\(",
+                "org\\.quorate\\.host\\.(Subprocess|LocalMachine|HostName)\\."));
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.quorate.management..")
+                .and()
+                .resideOutsideOfPackages("org.quorate.management.linux", "org.quorate.management.firewall")
+                .should()
+                .accessTargetWhere(describe(
+                        "the target is the real machine",
+                        access ->
+                                direct.matcher(access.getTarget().getFullName()).lookingAt()))
+                .because("the simulation must see every call, to fail it or to kill the caller there"));
+    }
+
     @Test
     void theRuleOfPurityRefusesAModuleThatIsNotPure() {
         assertThatThrownBy(() -> assertPure(packagesOf(module -> module.name().equals("runtime"))))
@@ -161,21 +190,27 @@ class ArchitectureTest {
     @Test
     void aModuleUsesOnlyWhatItsRowNamesAndThatStandsAboveIt() throws IOException {
         Map<String, List<String>> table = table();
+        List<Executable> rules = new ArrayList<>();
         List<String> above = new ArrayList<>();
         for (SourceModule module : SourceModule.ALL) {
             List<String> allowed = table.getOrDefault(module.folder(), List.of());
             assertThat(above).as("the modules above %s", module.name()).containsAll(allowed);
             above.add(module.name());
             if (!module.packages().isEmpty()) {
-                check(noClasses()
-                        .that()
-                        .resideInAnyPackage(packagesOf(module::equals))
+                rules.add(() -> check(noClasses()
+                        .that(in(packagesOf(module::equals)))
                         .should()
-                        .dependOnClassesThat()
-                        .resideInAnyPackage(
-                                packagesOf(other -> !other.equals(module) && !allowed.contains(other.name()))));
+                        .dependOnClassesThat(
+                                in(packagesOf(other -> !other.equals(module) && !allowed.contains(other.name()))))));
             }
         }
+        assertAll(rules);
+    }
+
+    /** ArchUnit's own predicate matches a pattern for each package, which is slow for so many. */
+    private static DescribedPredicate<JavaClass> in(String... packages) {
+        Set<String> names = Set.of(packages);
+        return describe("are of these modules", type -> names.contains(type.getPackageName()));
     }
 
     @Test
