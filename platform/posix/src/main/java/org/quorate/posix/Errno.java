@@ -74,6 +74,12 @@ public final class Errno {
         return text != null ? text : "Unknown error " + errno;
     }
 
+    /** Returns the text of strerror() in the locale of this process, which is what the JDK puts into its exceptions. */
+    public static String localizedText(int errno) {
+        String text = string(STRERROR, errno);
+        return text != null ? text : text(errno);
+    }
+
     private static @Nullable String string(MethodHandle function, int errno) {
         MemorySegment text;
         try {
