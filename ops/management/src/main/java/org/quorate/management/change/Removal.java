@@ -9,10 +9,12 @@ import org.quorate.management.ValueFormat;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.conf.NodeAddition;
+import org.quorate.management.conf.VoteSteps;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
+import org.quorate.management.host.VoteChange;
 import org.quorate.management.join.Probation;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.SshKeys;
@@ -49,9 +51,18 @@ public final class Removal {
                     + Math.max(1, ring.votes().totalVotes())
                     + "', then this command again.");
         }
+        // The question comes before the locks, which would expire while it waits.
+        boolean isDeclaredOff = operator.wantsClassic()
+                || (couldSplit(find(name))
+                        && operator.confirms(splitWarning(find(name)) + "\nIs it switched off (yes/no)? "));
         try (FileAccess.Lock _ = MachineLock.take(machine, operator);
                 ConfChange change = ConfChange.begin(machine, operator)) {
             ListedNode node = find(name);
+            if (!isDeclaredOff && couldSplit(node)) {
+                throw new Refusal(
+                        splitWarning(node) + "\nStart it first. If it is switched off, answer 'yes' to 'pvecm delnode "
+                                + node.name() + "'.");
+            }
             machine.logToCluster("deleting node " + node.name() + " from cluster", operator);
             evict(node, change, operator);
             if (!operator.wantsClassic()) {
@@ -79,18 +90,30 @@ public final class Removal {
                 .orElseThrow(() -> new Refusal(kind, "Node/IP: " + name + " is not a known host of the cluster."));
     }
 
+    /** A node that is not in the ring cannot lose its votes in steps, because it would not hear of them. */
+    private boolean couldSplit(ListedNode node) throws IOException {
+        return !VoteSteps.of(etcPve.conf(), node).canLoseAtOnce(node.votes())
+                && !ring.members().contains(node.id());
+    }
+
+    private static String splitWarning(ListedNode node) {
+        return "node '" + node.name() + "' has " + node.votes()
+                + " votes and is not in the ring. If it is only cut off, it can be quorate with nodes that miss its removal.";
+    }
+
     private void evict(ListedNode node, ConfChange change, Operator operator) throws IOException {
         boolean isRunning = ring.members().contains(node.id());
         // An interrupted command may have taken the votes in corosync.conf a moment ago, before the ring has reloaded
         // it.
-        if (isRunning
-                && (node.votes() > 0
-                        || ring.memberVotes().stream()
-                                .anyMatch(member -> member.nodeId() == node.id() && member.votes() > 0))) {
+        if (isRunning && (node.votes() > 0 || hasVotesInRing(node))) {
             requireQuorumWithout(node);
             // so the rest does not miss its vote, and it can never be quorate with the file that it keeps
             operator.advise("taking the votes of node '" + node.name() + "'");
-            change.publish(conf -> conf.put(node.withVotes(0)));
+            new VoteChange(machine, change).set(node.name(), 0);
+            if (node.votes() == 0 && hasVotesInRing(node)) {
+                // A reload also takes votes that were set at run time.
+                change.publish(_ -> {});
+            }
             etcPve.awaitWritable(RING_SECONDS);
         }
         operator.tell("Killing node " + Integer.toUnsignedString(node.id()));
@@ -104,6 +127,10 @@ public final class Removal {
         } else if (operator.wantsClassic()) {
             operator.warn("Could not kill node (error = CS_ERR_NOT_EXIST)");
         }
+    }
+
+    private boolean hasVotesInRing(ListedNode node) throws Refusal {
+        return ring.memberVotes().stream().anyMatch(member -> member.nodeId() == node.id() && member.votes() > 0);
     }
 
     private void requireQuorumWithout(ListedNode node) throws IOException {

@@ -19,6 +19,7 @@ import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.FormerState;
 import org.quorate.management.host.Machine;
+import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.NodeFiles;
 import org.quorate.management.keys.SshKeys;
@@ -160,9 +161,20 @@ public final class JoinJournal {
         String name = machine.name();
         Optional<Probation> probation = Probation.of(machine, name);
         if (probation.isPresent()) {
+            if (probation.get().votes() > 1) {
+                // The votes come in steps, and the cluster ends the probation if this node is away for long between
+                // two.
+                json.put("votes", probation.get().votes());
+                store();
+            }
             try (ConfChange change = ConfChange.begin(machine, operator)) {
                 operator.tell("this node is a member everywhere, and gets its vote");
                 probation.get().promote(machine, change);
+            }
+        } else if (machine.etcPve().conf().requiredNode(name).votes()
+                < json.path("votes").asInt()) {
+            try (ConfChange change = ConfChange.begin(machine, operator)) {
+                new VoteChange(machine, change).set(name, json.path("votes").asInt());
             }
         }
         ListedNode self = machine.etcPve().conf().requiredNode(name);

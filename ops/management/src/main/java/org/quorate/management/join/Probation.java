@@ -6,14 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.client.VoteInfo;
 import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
-import org.quorate.management.conf.ListedNode;
 import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Machine;
+import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.Invitation;
-import org.quorate.management.spi.Ring;
 
 /**
  * A node that is listed without a vote until it is a member. There is one at a time: a second would raise {@code config_version}, and the engine
@@ -25,8 +23,6 @@ import org.quorate.management.spi.Ring;
  */
 public record Probation(String node, int votes, String user, String attempt) {
     public static final Path FILE = EtcPve.PRIVATE.resolve("joining");
-
-    private static final int VOTES_SECONDS = 20;
 
     public static Optional<Probation> current(Machine machine) throws IOException {
         String[] words = machine.files().text(FILE).strip().split(" ");
@@ -45,33 +41,9 @@ public record Probation(String node, int votes, String user, String attempt) {
 
     /** On the node itself. */
     void promote(Machine machine, ConfChange change) throws IOException {
-        ListedNode listed = machine.etcPve().conf().requiredNode(node);
-        if (listed.votes() != votes) {
-            raiseQuorumAboveOwnVotes(machine);
-            // first the votes, then the expectation of them: the other way round a cluster of one loses its quorum for
-            // a moment
-            machine.ring().setVotes(listed.id(), votes);
-            change.publish(conf -> conf.put(listed.withVotes(votes)));
-        }
+        new VoteChange(machine, change).set(node, votes);
         Invitation.spend(machine, user);
         machine.files().delete(FILE);
-    }
-
-    /**
-     * In a cluster of one, this node would have the quorum alone with its votes. A partition while it takes them would leave both nodes
-     * quorate, because neither would have counted the votes of both. So the member gets more votes first, until the next reload.
-     */
-    private void raiseQuorumAboveOwnVotes(Machine machine) throws IOException {
-        Ring ring = machine.ring();
-        List<ListedNode> voters = machine.etcPve().conf().nodes().stream()
-                .filter(other -> other.votes() > 0)
-                .toList();
-        if (voters.size() == 1 && ring.votes().quorum() <= votes) {
-            ring.setVotes(voters.getFirst().id(), 2 * votes);
-            if (!machine.time().upTo(VOTES_SECONDS, () -> ring.votes().quorum() > votes)) {
-                throw new Refusal("node '" + voters.getFirst().name() + "' has left the ring");
-            }
-        }
     }
 
     /**
@@ -80,7 +52,8 @@ public record Probation(String node, int votes, String user, String attempt) {
      */
     void resume(Machine machine) throws IOException {
         ClusterConf conf = machine.etcPve().conf();
-        if (machine.etcPve().isQuorate() || !isWithoutVotes(conf)) {
+        if (machine.etcPve().isQuorate()
+                || conf.node(node).filter(listed -> listed.votes() < votes).isEmpty()) {
             return;
         }
         // The mount also reports no quorum while it has not heard from corosync yet, so the votes decide.

@@ -22,6 +22,7 @@ import org.quorate.management.host.ConfChange;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Machine;
 import org.quorate.management.host.MachineLock;
+import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
@@ -110,6 +111,9 @@ public final class Reception {
     private void checkEntry(Given given, CheckTable table, ObjectNode answer) throws IOException {
         ListedNode node = entry(given);
         ClusterConf conf = etcPve.conf();
+        if (node.votes() > 0 && !given.isOn("replace")) {
+            VoteChange.requireRoomForAVote(machine.ring(), conf);
+        }
         conf.put(node);
         ObjectNode links = answer.putObject("links");
         for (LinkParameters link : machine.configuration(conf).knet().links()) {

@@ -12,6 +12,11 @@ import org.quorate.services.votequorum.VotequorumInfo;
 
 /** The client interface of a simulated machine's corosync. */
 record FakeRing(FakeNode node) implements Ring {
+    private static final Map<Integer, VoteInfo.Flag> FLAGS = Map.of(
+            VotequorumInfo.QDEVICE_CAST_VOTE, VoteInfo.Flag.DEVICE_CAST_VOTE,
+            VotequorumInfo.TWO_NODE, VoteInfo.Flag.TWO_NODE,
+            VotequorumInfo.WAIT_FOR_ALL, VoteInfo.Flag.WAIT_FOR_ALL);
+
     private FakeCorosync corosync() throws Refusal {
         if (node.corosync == null) {
             throw new Refusal("corosync: not running");
@@ -80,13 +85,15 @@ record FakeRing(FakeNode node) implements Ring {
         if (status != StatusCode.OK) {
             throw new Refusal("corosync: " + status);
         }
+        // The node has changed its own count already, and a partition may keep its message from the others.
+        node.cluster.checker.check();
         corosync().deliver();
         node.cluster.formRings();
     }
 
     private static VoteInfo convert(VotequorumInfo info) {
         Set<VoteInfo.Flag> flags =
-                info.has(VotequorumInfo.QDEVICE_CAST_VOTE) ? Set.of(VoteInfo.Flag.DEVICE_CAST_VOTE) : Set.of();
+                FLAGS.keySet().stream().filter(info::has).map(FLAGS::get).collect(Collectors.toSet());
         return new VoteInfo(
                 info.nodeId(),
                 VoteInfo.State.valueOf(info.state().name()),

@@ -77,6 +77,16 @@ final class FaultSweep {
         return runs;
     }
 
+    /** Runs the operation without a fault. The checker still tries every partition and restart at every step. */
+    void runUndisturbed() {
+        FakeCluster cluster = scenario.start().copy();
+        cluster.checker.watch(members, confs, scenario.assertedOff());
+        assertThat(scenario.operation().run(cluster))
+                .as("%s", cluster.transcript)
+                .isTrue();
+        cluster.idle();
+    }
+
     /** Returns the runs with these faults that have broken a guarantee. */
     List<Failure> run(Set<Fault> faults) {
         List<Failure> failures = new ArrayList<>();

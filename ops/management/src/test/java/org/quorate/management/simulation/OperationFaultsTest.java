@@ -30,7 +30,7 @@ class OperationFaultsTest {
         assertSurvives(scenario, EnumSet.complementOf(EnumSet.copyOf(MAIN_FAULTS)));
     }
 
-    private static void assertSurvives(Scenario scenario, Set<Fault> faults) {
+    static void assertSurvives(Scenario scenario, Set<Fault> faults) {
         FaultSweep sweep = new FaultSweep(scenario);
         List<FaultSweep.Failure> failures = sweep.run(faults);
         assertThat(sweep.runs()).isPositive();

@@ -16,6 +16,7 @@ final class QuorumChecker {
     private Set<String> members = Set.of();
     private List<ConfSummary> confs = List.of();
     private Set<String> switchedOff = Set.of();
+    private boolean growsFromBareMajority;
     private boolean isOn;
 
     QuorumChecker(FakeCluster cluster) {
@@ -33,6 +34,10 @@ final class QuorumChecker {
         members = new HashSet<>(quorate);
         confs = versions;
         switchedOff = assertedOff;
+        int all = confs.getFirst().allVotes();
+        int present = votesOfMembers(confs.getFirst());
+        growsFromBareMajority =
+                present < all && 2 * present == all + 1 && confs.getLast().allVotes() > all;
         isOn = true;
         check();
     }
@@ -41,22 +46,28 @@ final class QuorumChecker {
     void onPowerCut(FakeNode victim) {
         members.remove(victim.label);
         for (ConfSummary conf : confs) {
-            int left = cluster.nodes.stream()
-                    .filter(node -> members.contains(node.label))
-                    .mapToInt(node -> conf.votesAt(node.addresses))
-                    .sum();
-            if (2 * left <= conf.allVotes()) {
+            if (2 * votesOfMembers(conf) <= conf.allVotes()) {
                 members.clear();
             }
         }
     }
 
+    private int votesOfMembers(ConfSummary conf) {
+        return cluster.nodes.stream()
+                .filter(node -> members.contains(node.label))
+                .mapToInt(node -> conf.votesAt(node.addresses))
+                .sum();
+    }
+
     /**
-     * This sees a loss that lasts only from one message of votequorum to the next. Going from two votes to one is the exception: votequorum
-     * never expects fewer votes than are present, so the vote must go before the quorum can fall. There the end of the reload counts.
+     * This sees a loss that lasts only from one message of votequorum to the next. Going from two votes to one is one exception: votequorum
+     * never expects fewer votes than are present, so the vote must go before the quorum can fall. A new vote for a bare majority is the other: only
+     * a node that is in every majority can safely take a vote before it is expected. In both cases the end of the reload counts.
      */
     void onDecision(FakeNode node, boolean isQuorate) {
-        if (isOn && !(confs.getFirst().allVotes() == 2 && confs.getLast().allVotes() == 1)) {
+        if (isOn
+                && !growsFromBareMajority
+                && !(confs.getFirst().allVotes() == 2 && confs.getLast().allVotes() == 1)) {
             requireQuorum(node, isQuorate);
         }
     }

@@ -35,19 +35,15 @@ import org.quorate.management.peer.SshPeer;
 import org.quorate.management.simulation.Scenario.Operation;
 import org.quorate.management.spi.FileAccess;
 
-/** Every operation of {@code pvecm} that changes a cluster. The machines are a, b and c, and clusters have two links. */
+/** Every operation of {@code pvecm} that changes a cluster. The machines are a to d, and clusters have two links. */
 final class Scenarios {
     private static final String FIRST = "10.0.0.1";
 
     private Scenarios() {}
 
     static List<Scenario> all() {
-        FakeCluster alone = new FakeCluster();
-        FakeNode _ = alone.addMachine("a", "a", 1);
-        Operation create = on(
-                "a",
-                (machine, operator) -> new Creation(machine)
-                        .run(given("clustername", "lab", "link0", FIRST, "link1", "10.0.1.1,priority=20"), operator));
+        FakeCluster alone = firstMachine();
+        Operation create = create();
         FakeCluster beforeB = withMachine(after(alone, create), "b", "b", 2);
         FakeCluster two = after(beforeB, add("b"));
         FakeCluster beforeC = withMachine(two, "c", "c", 3);
@@ -65,6 +61,43 @@ final class Scenarios {
                         devices(two))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Returns the joins and removals whose majorities before and after need not have a node in common. */
+    static List<Scenario> voteChanges() {
+        FakeCluster beforeB = withMachine(after(firstMachine(), create()), "b", "b", 2);
+        FakeCluster beforeC = withMachine(after(beforeB, add("b")), "c", "c", 3);
+        FakeCluster beforeD = withMachine(after(beforeC, add("c")), "d", "d", 4);
+        return List.of(
+                Scenario.of("add a second node with three votes", beforeB, "a", add("b", "votes", "3"))
+                        .endingByItself(),
+                Scenario.of("add a third node with five votes", beforeC, "a", add("c", "votes", "5"))
+                        .endingByItself(),
+                Scenario.of("add a fourth node", beforeD, "a", add("d")).endingByItself(),
+                Scenario.of("add a fourth node with two votes", beforeD, "a", add("d", "votes", "2"))
+                        .endingByItself(),
+                Scenario.of("add a fourth node while one is off", switchedOff(beforeD, "c"), "a", add("d"))
+                        .endingByItself(),
+                Scenario.of(
+                        "delnode of a node with most votes", after(beforeC, add("c", "votes", "5")), "c", delnode("c")),
+                Scenario.of(
+                        "delnode of a node with two of five votes",
+                        after(beforeD, add("d", "votes", "2")),
+                        "d",
+                        delnode("d")));
+    }
+
+    static FakeCluster firstMachine() {
+        FakeCluster cluster = new FakeCluster();
+        FakeNode _ = cluster.addMachine("a", "a", 1);
+        return cluster;
+    }
+
+    static Operation create() {
+        return on(
+                "a",
+                (machine, operator) -> new Creation(machine)
+                        .run(given("clustername", "lab", "link0", FIRST, "link1", "10.0.1.1,priority=20"), operator));
     }
 
     private static List<Scenario> joins(FakeCluster beforeB, FakeCluster beforeC, FakeCluster three) {
@@ -191,11 +224,11 @@ final class Scenarios {
                         .assertingOff("b"));
     }
 
-    private static Operation on(String label, FakeNode.Command command) {
+    static Operation on(String label, FakeNode.Command command) {
         return cluster -> cluster.node(label).run(command);
     }
 
-    private static Operation add(String label, String... options) {
+    static Operation add(String label, String... options) {
         return cluster -> {
             Map<String, String> values = pairs(options);
             values.put("link0", cluster.node(label).addresses.get(0).toString());
@@ -253,7 +286,7 @@ final class Scenarios {
         return on(label, (machine, _) -> machine.etcPve().write(EtcPve.ROOT.resolve(file), "content of " + file));
     }
 
-    private static FakeCluster after(FakeCluster start, Operation... operations) {
+    static FakeCluster after(FakeCluster start, Operation... operations) {
         FakeCluster cluster = start.copy();
         for (Operation operation : operations) {
             assertThat(operation.run(cluster))
@@ -264,13 +297,13 @@ final class Scenarios {
         return cluster;
     }
 
-    private static FakeCluster withMachine(FakeCluster start, String label, String name, int number) {
+    static FakeCluster withMachine(FakeCluster start, String label, String name, int number) {
         FakeCluster cluster = start.copy();
         FakeNode _ = cluster.addMachine(label, name, number);
         return cluster;
     }
 
-    private static FakeCluster switchedOff(FakeCluster start, String label) {
+    static FakeCluster switchedOff(FakeCluster start, String label) {
         FakeCluster cluster = start.copy();
         cluster.node(label).switchOff();
         return cluster;
