@@ -19,7 +19,7 @@ say() {
 
 # Runs a command with its output in the log $1, and shows which test classes it has finished, and what it has cost.
 logged() {
-    local name=$1 line TIMEFORMAT='%0U+%0S s of CPU time'
+    local name=$1 line TIMEFORMAT=$'\n''%0U+%0S s of CPU time'
     shift
     # A background job ignores SIGINT, and would outlive Ctrl-C.
     { time env --default-signal=INT "$@" </dev/null; } 2>&1 | tee -a "$logs/$name.log" |

@@ -97,7 +97,9 @@ class ErrorProneTest {
         String classPath = System.getProperty("java.class.path");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "javac").toString());
-        command.addAll(List.of("-J-XX:+UseSerialGC", "-J-Xms512m", "-J-Xmx2g"));
+        // The optimizing compiler would take more CPU time than it saves.
+        command.addAll(List.of(
+                "-J-XX:+UseSerialGC", "-J-Xms1500m", "-J-XX:TieredStopAtLevel=1", "-J-XX:ReservedCodeCacheSize=200m"));
         // The checkers use the compiler's internals, as the formatter in Maven does.
         Files.readAllLines(SourceModule.ROOT.resolve(".mvn/jvm.config")).stream()
                 .filter(option -> option.startsWith("--add-"))
@@ -105,7 +107,7 @@ class ErrorProneTest {
         command.addAll(List.of("-cp", classPath, "-processorpath", classPath, "-proc:none", "-Werror", CHECKERS));
         // Maven has written the classes already, so the compiler stops after the checks.
         command.addAll(List.of(
-                "-XDcompilePolicy=simple",
+                "-XDcompilePolicy=byfile",
                 "--should-stop=ifError=FLOW",
                 "--should-stop=ifNoError=FLOW",
                 "-XDaddTypeAnnotationsToSymbol=true"));

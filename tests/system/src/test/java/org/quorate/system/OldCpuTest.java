@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * under {@code qemu-x86_64 -cpu kvm64}, in a ring with the second, which runs the package on the real CPU.
  */
 @Tag("machines")
+@Tag("soak")
 class OldCpuTest extends InteropTest {
     private static final String JAVA = "/usr/lib/quorate/runtime/bin/java";
     private static final Pattern MAIN_CLASS = Pattern.compile("org\\.quorate[\\w.]+/org\\.quorate[\\w.]+");

@@ -14,7 +14,7 @@ final class StaleNames {
     private static final int MOST_CALLERS = 1024;
 
     /** The end of a call does not show here, so after this time it is taken to be another one. */
-    private static final long CALL_NANOS = 1_000_000_000;
+    static final long CALL_NANOS = 1_000_000_000;
 
     /** @param found by the second try; null before */
     private record Retry(

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -244,10 +245,24 @@ class KernelCacheTest {
                         path("a"),
                         StandardCopyOption.ATOMIC_MOVE),
                 done -> {
-                    String content = Files.readString(path("a"));
+                    String content = readUnlessStalled(path("a"));
                     int step = Integer.parseInt(content.substring(0, content.indexOf(';')));
                     assertThat(step).isGreaterThanOrEqualTo(done);
                     assertThat(content).isEqualTo((step + ";").repeat(step == 0 ? 1 : 1 + (step - 1) % 5));
                 });
+    }
+
+    /** Repeats a read that has failed as the manual allows: with ESTALE, after it was held up for a second. */
+    private static String readUnlessStalled(Path file) throws IOException {
+        while (true) {
+            long start = System.nanoTime();
+            try {
+                return Files.readString(file);
+            } catch (FileSystemException e) {
+                if (!"Stale file handle".equals(e.getReason()) || System.nanoTime() - start < StaleNames.CALL_NANOS) {
+                    throw e;
+                }
+            }
+        }
     }
 }
