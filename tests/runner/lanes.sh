@@ -85,11 +85,13 @@ use_package() {
     logged package nice -n -15 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
     rm -rf "$out/files" && dpkg-deb -x "$out"/quorate_*.deb "$out/files" || return
     maven_options+=("-Dinterop.package=$(echo "$out"/quorate_*.deb)" -Dinterop.quorate=/usr/lib/quorate/quorate)
-    # The caches fit only the package's own place. The mounts are private, so an installation on this machine stays as it is.
+    # The caches fit only the package's own place. The mounts are private, so an installation on this machine stays as it is. The
+    # shared memory of killed daemons goes with them.
     # shellcheck disable=SC2016 # for the inner shell
     around=(unshare --mount sh -ec '
         mount -t overlay -o "lowerdir=$0/usr/lib:/usr/lib" overlay /usr/lib
         mount --bind "$0/usr/lib/quorate" /usr/lib/quorate
+        mount -t tmpfs shm /dev/shm
         exec "$@"' "$out/files")
 }
 
@@ -103,7 +105,7 @@ run_lanes() {
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
         start machines lane machines -10 2 '&machines' '^tests/system$'
-        start rings lane rings -10 3 '&!machines' '^tests/system$'
+        start rings lane rings -10 2 '&!machines' '^tests/system$'
     fi
     finish_steps
 }

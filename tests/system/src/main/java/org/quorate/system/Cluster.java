@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,8 @@ public final class Cluster implements AutoCloseable {
 
     /** Every node runs the real program: tells a wrong expectation from a wrong node. */
     private static final boolean ORACLE_ONLY = Boolean.getBoolean("interop.oracleOnly");
+
+    private static final Map<String, Integer> USES = new ConcurrentHashMap<>();
 
     private final Network network;
     private final RingSettings settings;
@@ -49,12 +52,18 @@ public final class Cluster implements AutoCloseable {
         Network network = Network.withLinks(settings.links());
         Cluster cluster = new Cluster(network, settings);
         try {
-            cluster.addNodes(workDirectory().resolve(name), Arrays.asList(kinds));
+            cluster.addNodes(workDirectory().resolve(unique(name)), Arrays.asList(kinds));
             return cluster;
         } catch (RuntimeException | Error e) {
             cluster.close();
             throw e;
         }
+    }
+
+    /** A second ring of one name must not wipe the logs of the first, which may have failed. The last ten of a name are kept. */
+    private static String unique(String name) {
+        int use = USES.merge(name, 1, (last, _) -> last % 10 + 1);
+        return use == 1 ? name : name + '-' + use;
     }
 
     static Path workDirectory() {

@@ -144,7 +144,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         }
         synchronizationsBeforeStart = synchronizations();
         try {
-            process = new ProcessBuilder(daemonCommand())
+            process = new ProcessBuilder(Command.asService(daemonCommand()))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** One external command run to its end. */
 record Command(List<String> words) {
@@ -21,6 +22,15 @@ record Command(List<String> words) {
 
     static Command of(String... words) {
         return new Command(List.of(words));
+    }
+
+    /**
+     * Returns the command for a daemon under test. Like a service of systemd, it gets a session of its own, and so its own share of the CPU
+     * where the kernel shares by session. Otherwise it would wait for its turn among all processes of all tests, and lose its token.
+     */
+    static List<String> asService(List<String> words) {
+        return Stream.concat(Stream.of("setsid", "nice", "-n", "-5"), words.stream())
+                .toList();
     }
 
     Outcome run() {

@@ -98,8 +98,8 @@ public final class PmxcfsNode implements AutoCloseable {
         try {
             Files.createDirectories(directory);
             Files.deleteIfExists(pidFile());
-            process = new ProcessBuilder(node.beside(
-                            Stream.concat(command().stream(), flags.stream()).toList()))
+            process = new ProcessBuilder(Command.asService(node.beside(
+                            Stream.concat(command().stream(), flags.stream()).toList())))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(

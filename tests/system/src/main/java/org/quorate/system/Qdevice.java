@@ -16,7 +16,7 @@ public final class Qdevice {
     Qdevice(ClusterNode node, List<String> command) {
         this.node = node;
         try {
-            process = new ProcessBuilder(node.beside(apart(command)))
+            process = new ProcessBuilder(Command.asService(node.beside(apart(command))))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(output().toFile()))

@@ -21,7 +21,7 @@ public final class Qnetd {
             Files.createDirectories(directory);
             output = directory.resolve("stdout");
 
-            process = new ProcessBuilder(machine.inside(Qdevice.apart(command)))
+            process = new ProcessBuilder(Command.asService(machine.inside(Qdevice.apart(command))))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())

@@ -21,8 +21,10 @@ record DeviceCertificates(Path directory, String transcript) {
     }
 
     private static DeviceCertificates make(Kind kind) {
-        String directory =
-                Cluster.workDirectory().resolve("certificates-" + kind).toString();
+        // Several JVMs run tests at once.
+        String directory = Cluster.workDirectory()
+                .resolve("certificates-" + kind + '-' + ProcessHandle.current().pid())
+                .toString();
         Command.of("sh", "-c", "rm -rf \"$0\" && mkdir -p \"$0/qnetd\"", directory)
                 .output();
         StringBuilder transcript = new StringBuilder();

@@ -54,12 +54,14 @@ class DeviceCrowdTest extends InteropTest {
                 kind,
                 "qnetd -f -s " + tls + " -S listen_backlog=4096,nss_db_dir="
                         + DeviceCertificates.by(Kind.REAL).server()));
+        // Only TLS gains from the optimizing compiler.
+        List<String> compiler = tls.equals("off") ? List.of("-XX:TieredStopAtLevel=1") : List.of();
         File said = work.resolve("said").toFile();
         try (Network network = Network.withLinks(1)) {
             Namespace machine = network.addNamespace(Qnetd.MACHINE);
             Qnetd server = new Qnetd(machine, work, command);
             Process crowd = new ProcessBuilder(
-                            machine.inside(JavaCommand.of(List.of(), DeviceCrowd.class.getName(), store.toString())))
+                            machine.inside(JavaCommand.of(compiler, DeviceCrowd.class.getName(), store.toString())))
                     .redirectOutput(said)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();

@@ -1,8 +1,11 @@
 package org.quorate.system;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -57,6 +60,14 @@ public abstract class InteropTest {
         } catch (IOException notYet) {
             return false;
         }
+    }
+
+    /** Waits until no test of another JVM has files of zero-copy buffers in /dev/shm, and keeps it so until the result is closed. */
+    static FileChannel lockZeroCopyFiles() throws IOException {
+        Path file = Files.createDirectories(Cluster.workDirectory()).resolve("zero-copy.lock");
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock _ = channel.lock();
+        return channel;
     }
 
     /** One line for the reader of the build. */

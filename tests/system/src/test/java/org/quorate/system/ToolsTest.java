@@ -6,6 +6,7 @@ import static org.quorate.system.Kind.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -400,18 +401,20 @@ class ToolsTest extends InteropTest {
 
     /** Programs on the client libraries call every function, in order and out of it. */
     @Test
-    void clientLibraries() {
-        compare("tools-libraries", recorder -> {
-            for (String library : List.of("cpg", "zcb", "cmap", "cfg", "quorum", "votequorum", "sam")) {
-                recorder.tool(CProgram.CLIENT_CALLS.path().toString(), library);
-            }
-            recorder.tool(
-                    "find",
-                    "/dev/shm",
-                    "-name",
-                    "corosync_zerocopy-*",
-                    "-newer",
-                    recorder.cluster.node(1).config().toString());
-        });
+    void clientLibraries() throws IOException {
+        try (FileChannel _ = lockZeroCopyFiles()) {
+            compare("tools-libraries", recorder -> {
+                for (String library : List.of("cpg", "zcb", "cmap", "cfg", "quorum", "votequorum", "sam")) {
+                    recorder.tool(CProgram.CLIENT_CALLS.path().toString(), library);
+                }
+                recorder.tool(
+                        "find",
+                        "/dev/shm",
+                        "-name",
+                        "corosync_zerocopy-*",
+                        "-newer",
+                        recorder.cluster.node(1).config().toString());
+            });
+        }
     }
 }

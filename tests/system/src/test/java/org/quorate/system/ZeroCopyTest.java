@@ -2,6 +2,7 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,8 @@ class ZeroCopyTest extends InteropTest {
 
     @Test
     void aClientReachesNoFilesByTheDaemonsRights() throws Exception {
-        try (Cluster cluster = Cluster.of("zero-copy", RingSettings.quick(), Kind.QUORATE)) {
+        try (FileChannel _ = lockZeroCopyFiles();
+                Cluster cluster = Cluster.of("zero-copy", RingSettings.quick(), Kind.QUORATE)) {
             cluster.form();
             ClusterNode node = cluster.node(1);
             List<CpgClient> others = cluster.joinGroupByLibcpg("others", 1);

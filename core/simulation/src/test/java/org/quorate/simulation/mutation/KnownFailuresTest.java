@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,16 +29,37 @@ class KnownFailuresTest {
         }
     }
 
+    static Stream<KnownFailure> sample() throws IOException {
+        return MutantSample.of(failures(), "quorate.failure");
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("failures")
-    void ourCorePassesAndTheBrokenOneFails(KnownFailure failure, @TempDir Path work) throws Exception {
-        List<String> scripts = failure.broken().scripts();
-        for (String script : scripts) {
+    void ourCorePassesAndTheBugFitsIt(KnownFailure failure) throws IOException {
+        for (String script : failure.broken().scripts()) {
             assertThat(new MutantScript().apply(script)).as(failure.failure()).isEmpty();
         }
+        String source =
+                Files.readString(Path.of("../..").resolve(failure.broken().source()));
+        assertThat(failure.broken().applyTo(source)).isNotEqualTo(source);
+    }
 
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("sample")
+    void someBrokenCoresFail(KnownFailure failure, @TempDir Path work) throws Exception {
+        assertBrokenCoreFails(failure, work);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("failures")
+    void allBrokenCoresFail(KnownFailure failure, @TempDir Path work) throws Exception {
+        assertBrokenCoreFails(failure, work);
+    }
+
+    private static void assertBrokenCoreFails(KnownFailure failure, Path work) throws Exception {
         UnaryOperator<String> broken = load(MutantCompiler.compile(failure.broken(), Path.of("../.."), work));
-        String found = MutantScript.firstFound(broken, scripts);
+        String found = MutantScript.firstFound(broken, failure.broken().scripts());
 
         assertThat(found).as(failure.broken().bug()).startsWith(failure.foundBy() + ": ");
         System.out.printf("| %s | %s | %s |%n", failure.name(), failure.broken().bug(), found);

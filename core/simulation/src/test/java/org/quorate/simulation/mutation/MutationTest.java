@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,9 +37,31 @@ class MutationTest {
         }
     }
 
+    static Stream<Mutation> sample() throws IOException {
+        return MutantSample.of(mutations(), "quorate.mutation");
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void itIsFound(Mutation mutation, @TempDir Path work) throws Exception {
+    void itFitsTheCode(Mutation mutation) throws IOException {
+        String source = Files.readString(Path.of("../..").resolve(mutation.source()));
+        assertThat(mutation.applyTo(source)).isNotEqualTo(source);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("sample")
+    void someAreFound(Mutation mutation, @TempDir Path work) throws Exception {
+        assertFound(mutation, work);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mutations")
+    void allAreFound(Mutation mutation, @TempDir Path work) throws Exception {
+        assertFound(mutation, work);
+    }
+
+    private static void assertFound(Mutation mutation, Path work) throws Exception {
         Map<String, byte[]> mutated = MutantCompiler.compile(mutation, Path.of("../.."), work);
         if (!mutation.scripts().isEmpty()) {
             String found = MutantScript.firstFound(loadScripts(mutated), mutation.scripts());
