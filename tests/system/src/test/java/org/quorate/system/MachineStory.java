@@ -44,6 +44,14 @@ abstract class MachineStory extends InteropTest {
         state = hasFailed ? Step.SPENT : step(context.getRequiredTestMethod()).to();
         note(context.getDisplayName() + ' '
                 + Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds() + " s" + (hasFailed ? ", failed" : ""));
+        // The machines are wiped before the next step, and the cause may lie on any of them.
+        context.getExecutionException()
+                .filter(_ -> room != null)
+                .ifPresent(failure -> room.all().stream()
+                        .filter(BootedMachine::isOn)
+                        .forEach(machine -> failure.addSuppressed(
+                                new AssertionError("journal of " + machine + ":\n" + machine.journal()))));
+        context.getExecutionException().ifPresent(failure -> failure.printStackTrace(System.out));
     };
 
     @BeforeAll

@@ -31,7 +31,11 @@ public final class CatchUp {
     public static final Signature PARAMETERS =
             Signature.NONE.required("word", ValueFormat.NODE).required("proof", ValueFormat.TEXT);
 
-    private static final int PATIENCE_SECONDS = 5;
+    /**
+     * A node that gives up too early stays out of the ring, and a booting machine can be slow. Nodes that are down cost only the 3 s of the
+     * attempt to connect. corosync.service allows 45 s for the whole command.
+     */
+    private static final int PATIENCE_SECONDS = 30;
 
     private static final Path REMOVED = StandardPaths.PMXCFS_STATE.resolve("removed");
 

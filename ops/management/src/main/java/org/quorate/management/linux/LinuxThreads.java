@@ -13,7 +13,8 @@ import org.quorate.management.spi.Threads;
 
 /** The threads of this process. */
 final class LinuxThreads implements Threads {
-    private static final int MOST_AT_ONCE = 8;
+    /** Enough for 32 nodes with two links, so that those which are down do not delay the others. */
+    private static final int MOST_AT_ONCE = 64;
 
     @Override
     public long processId() {
