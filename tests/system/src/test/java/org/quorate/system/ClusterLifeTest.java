@@ -166,7 +166,19 @@ class ClusterLifeTest extends MachineStory {
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(11)
     void thePackageIsInstalledAgainWhileAnotherNodeWrites() {
-        for (int number = 1; number <= 3; number++) {
+        upgrade(1);
+    }
+
+    @Test
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(12)
+    @Tag("soak")
+    void andSoOnEveryNodeInTurn() {
+        upgrade(1, 2, 3);
+    }
+
+    private void upgrade(int... machines) {
+        for (int number : machines) {
             BootedMachine writer = room.machine(number % 3 + 1);
             writer.output(
                     "systemd-run -u writer sh -ec 'for i in $(seq 9999); do echo $i >>/etc/pve/count; sleep 0.05; done'");
@@ -181,7 +193,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "twoNodes")
-    @Order(12)
+    @Order(13)
     void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() throws IOException {
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
@@ -198,7 +210,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "twoNodes", to = "threeNodes")
-    @Order(13)
+    @Order(14)
     @Tag("soak")
     void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
         three.await("test -e /etc/pve/local/pve-ssl.pem");
