@@ -116,7 +116,7 @@ class ApplicationBuildTest {
                 .content()
                 .contains("tests=\"1\"", "errors=\"0\"", "skipped=\"0\"", "failures=\"0\"");
 
-        maven(clone, "install", "-Dunchecked", "-pl", "client,embedded,testkit", "-am");
+        maven(clone, "install", "-Dunchecked", "-pl", "api/client,api/embedded,api/testkit,daemons/pmxcfs", "-am");
         Path client = directory.resolve("repository/org/quorate/quorate-client/" + VERSION);
         assertThat(client.resolve("quorate-client-" + VERSION + "-sources.jar")).isNotEmptyFile();
         assertThat(client.resolve("quorate-client-" + VERSION + "-javadoc.jar")).isNotEmptyFile();
