@@ -65,7 +65,7 @@ class ReplicationTest {
                 .isEqualTo(2);
     }
 
-    /** docs/operating/differences.md 14: with the original, writers on all nodes wait for ever. */
+    /** docs/operating/differences.md 14: with the original, writers on all nodes wait forever. */
     @Test
     void aSilentMemberDoesNotHoldCallersForEver() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);

@@ -5,7 +5,7 @@ import org.quorate.clusterfs.replication.Settings;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Nobody waits for ever for a cluster that does not answer (docs/operating/cluster-filesystem.md, "What to expect"): a caller is answered within
+ * Nobody waits forever for a cluster that does not answer (docs/operating/cluster-filesystem.md, "What to expect"): a caller is answered within
  * {@link Settings#answerWithin} and two ticks, while the process he asked runs.
  */
 final class BoundedWaits {

@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The mutants that one run of {@code ./check} executes. Each costs seconds, because the whole product is loaded and compiled anew for it. They
+ * The mutants that one run of {@code ./check} executes. Each costs seconds, because the whole product is loaded and compiled again for it. They
  * test the checkers and not the product, so each run takes another share of them, and the soak takes all.
  */
 final class MutantSample {
