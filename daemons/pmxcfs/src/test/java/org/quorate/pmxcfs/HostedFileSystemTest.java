@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,9 @@ class HostedFileSystemTest {
     private Path directory;
 
     private final ByteArrayOutputStream lines = new ByteArrayOutputStream();
+
+    /** Other tests of this JVM may have left threads with the same names. */
+    private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
 
     private int umask;
 
@@ -76,6 +80,7 @@ class HostedFileSystemTest {
         }
         assertThat(directory.resolve("run/control.sock")).doesNotExist();
         assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !earlierThreads.contains(thread))
                 .extracting(Thread::getName)
                 .doesNotContain("file system", "journal to disk");
     }

@@ -31,7 +31,7 @@ import org.quorate.pmxcfs.owner.WallClock;
 /** Random calls, of this machine's kernel on a mount and of a tool on a tree without one: the same answers, step by step. */
 class ToolsAnswerAsTheMountTest {
     private static final int CALLS = 1500;
-    private static final int TREES = 3;
+    private static final int TREES = Integer.getInteger("quorate.seeds", 3);
     private static final String NODE = "n";
 
     private static final List<String> NAMES = List.of(
@@ -99,12 +99,18 @@ class ToolsAnswerAsTheMountTest {
                 answers.add(answer);
                 assertThat(byTool(tool, call, path, other))
                         .as("seed %d (-Dquorate.seed), call %d: %s %s %s", seed, i, call, path, other)
-                        .isEqualTo(answer);
+                        .isIn(equallyRight(call, path, other, answer));
                 assertThat(MountedTree.paths(thread))
                         .as("seed %d, after call %d: %s %s %s: %s", seed, i, call, path, other, answer)
                         .isEqualTo(mounted.paths());
             }
         }
+    }
+
+    /** A rename can be wrong twice: a trailing slash on a file, and one path below the other. Kernels differ in which error they name. */
+    private static List<String> equallyRight(Call call, String path, String other, String answer) {
+        boolean mayBeWrongTwice = call == Call.RENAME && (path.endsWith("/") || other.endsWith("/"));
+        return mayBeWrongTwice && answer.equals("ENOTEMPTY") ? List.of(answer, "ENOTDIR") : List.of(answer);
     }
 
     private enum Call {
