@@ -126,7 +126,7 @@ final class FilesRun {
         long started = System.nanoTime();
         newcomer.start(CONF);
         Path arrived = newcomer.path("bench").resolve(last.getFileName());
-        Deadline.in(LIMIT).await("the tree at node 3", () -> Files.exists(arrived), newcomer::log);
+        Deadline.measuredIn(LIMIT).await("the tree at node 3", () -> Files.exists(arrived), newcomer::log);
         trial.put("join of an empty node, s", (System.nanoTime() - started) / 1e9);
         trial.put("resident MiB, 100 MB tree", node.usage().residentMebibytes());
         trial.put("resident MiB, joined node", newcomer.usage().residentMebibytes());

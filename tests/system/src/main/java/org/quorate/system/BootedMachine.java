@@ -51,6 +51,11 @@ final class BootedMachine implements AutoCloseable {
                     echo "$3" >root/etc/hostname
                     printf '127.0.0.1 localhost\\n%s %s\\n' "$4" "$3" >root/etc/hosts
                     ssh-keygen -q -t rsa -b 2048 -N '' -f root/etc/ssh/ssh_host_rsa_key
+                    # A key of 4096 bits takes seconds, so the package has to generate root's only on the first machine.
+                    if [ "$3" != pvhp1 ]; then
+                        mkdir -p -m 700 root/root/.ssh
+                        ssh-keygen -q -t rsa -b 2048 -N '' -C "root@$3" -f root/root/.ssh/id_rsa
+                    fi
                 fi
                 name=$2
                 shift 4

@@ -37,9 +37,19 @@ public record RingSettings(
                 "knet", false, 1, Map.of(), Map.of(), Boolean.getBoolean("interop.debug"), true, Map.of(), Map.of(), 0);
     }
 
-    /** Token timeout 1 s whatever the number of nodes, no crypto. */
+    /** Token timeout 1 s whatever the number of nodes, no crypto. A busy machine can lose that token, so the test must allow more rings. */
     public static RingSettings quick() {
         return defaults().with("token", "1000").with("token_coefficient", "0");
+    }
+
+    /** For a ring that loses a node and must not change otherwise: a token timeout of 3 s, as in production. No crypto. */
+    public static RingSettings patient() {
+        return quick().with("token", "3000").withHeartbeats(250, 1500);
+    }
+
+    /** For a ring that must not change: a busy machine does not reach these timeouts, and links still come up at once. No crypto. */
+    public static RingSettings steady() {
+        return quick().with("token", "10000").withHeartbeats(100, 10_000);
     }
 
     public RingSettings withTransport(String name) {

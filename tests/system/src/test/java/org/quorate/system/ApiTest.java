@@ -24,8 +24,7 @@ class ApiTest extends InteropTest {
     private static final int MESSAGES = 400;
 
     /** A lost token would show in a story as one more ring, so the timeout is longer than a busy machine stalls a node. */
-    private static final RingSettings STEADY =
-            RingSettings.quick().with("token", "10000").withHeartbeats(100, 5000);
+    private static final RingSettings STEADY = RingSettings.steady();
 
     @Test
     void theSameStoriesWhateverTheNodeIs() {

@@ -27,8 +27,7 @@ import org.quorate.pmxcfs.store.TreeDatabase;
 /** The cluster file system of three nodes, one of them beside the real corosync: real mounts, real groups. */
 class ClusterFileSystemTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
-    /** So long that no busy machine loses the ring meanwhile. */
-    private static final RingSettings RING = RingSettings.quick().with("token", "1500");
+    private static final RingSettings RING = RingSettings.patient();
 
     private static final String CONF = "totem {\n  cluster_name: files\n  config_version: 7\n}\n";
 

@@ -26,8 +26,7 @@ import org.quorate.pmxcfs.store.ConflictFile;
 @SuppressWarnings("NullAway.Init") // set in startCluster
 class DivergedTreesTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
-    /** The token timeout is long enough for a busy machine not to lose the ring. */
-    private static final RingSettings RING = RingSettings.quick().with("token", "1500");
+    private static final RingSettings RING = RingSettings.patient();
 
     private static final String CONF = "totem {\n  cluster_name: diverged\n  config_version: 7\n}\n";
     private static final String GUESTS = "nodes/node1/qemu-server";

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.TestFactory;
  * show that facts are gathered correctly; {@code RecordedDrillsTest} of the module {@code diagnosis} replays all the others.
  */
 class DrillsTest extends DoctorStory {
+    /** For so long the doctor promises to keep quiet about a node that restarts (QR-NODE-001). */
+    private static final int RESTART_GRACE_SECONDS = 15;
+
     @Test
     @Step(from = "bare", to = "healthyCluster")
     @Order(1)
@@ -41,8 +44,14 @@ class DrillsTest extends DoctorStory {
             MachineRoom.inParallel(room.all(), machine -> machine.output("systemctl stop load"));
         }
 
+        Deadline grace = Deadline.seconds(RESTART_GRACE_SECONDS);
         three.output("systemctl restart --no-block corosync");
-        assertThat(lasting(one)).isEmpty();
+        List<String> duringRestart = lasting(one);
+        if (grace.passed()) {
+            note("  the host was too slow to ask within the grace period; the doctor found " + duringRestart);
+        } else {
+            assertThat(duringRestart).isEmpty();
+        }
         awaitHealth(one);
         two.await(
                 "quorate history | grep -cE 'The engine was stopped on pvhp3|went on without pvhp3' | grep -v '^[01]$'");
@@ -95,10 +104,11 @@ class DrillsTest extends DoctorStory {
      */
     private static List<String> lasting(BootedMachine machine) {
         List<String> first = DoctorVisit.to(machine).codesUnlessStalled();
-        return first.isEmpty()
-                ? first
-                : DoctorVisit.to(machine).codesUnlessStalled().stream()
-                        .filter(first::contains)
-                        .toList();
+        if (first.isEmpty()) {
+            return first;
+        }
+        List<String> second = DoctorVisit.to(machine).codesUnlessStalled();
+        note("  the doctor found " + first + ", and then " + second);
+        return second.stream().filter(first::contains).toList();
     }
 }

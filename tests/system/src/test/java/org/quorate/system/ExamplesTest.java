@@ -20,7 +20,7 @@ class ExamplesTest extends InteropTest {
     @Test
     @Tag("soak")
     void theCounterIsTheSameEverywhereAndCountsWithQuorumOnly() {
-        try (Cluster cluster = Cluster.of("example-counter", RingSettings.quick(), QUORATE, REAL, QUORATE)) {
+        try (Cluster cluster = Cluster.of("example-counter", RingSettings.patient(), QUORATE, REAL, QUORATE)) {
             cluster.form();
             try (ExampleProcess first = ExampleProcess.start(cluster.node(1), "ReplicatedCounter");
                     ExampleProcess second = ExampleProcess.start(cluster.node(2), "ReplicatedCounter");
@@ -53,7 +53,7 @@ class ExamplesTest extends InteropTest {
 
     @Test
     void theLockGoesToTheNextWithANewerToken() {
-        try (Cluster cluster = Cluster.of("example-lock", RingSettings.quick(), REAL, QUORATE, QUORATE)) {
+        try (Cluster cluster = Cluster.of("example-lock", RingSettings.steady(), REAL, QUORATE, QUORATE)) {
             cluster.form();
             try (ExampleProcess first = ExampleProcess.start(cluster.node(1), "FencedLock");
                     ExampleProcess second = ExampleProcess.start(cluster.node(2), "FencedLock")) {
@@ -72,7 +72,7 @@ class ExamplesTest extends InteropTest {
     /** The client asks its node who has stayed in the ring, and corosync must answer as Quorate does. */
     @Test
     void aLeaderOnCorosyncStaysWhileAnotherNodeRestarts() {
-        try (Cluster cluster = Cluster.of("example-restart", RingSettings.quick(), REAL, QUORATE, QUORATE)) {
+        try (Cluster cluster = Cluster.of("example-restart", RingSettings.steady(), REAL, QUORATE, QUORATE)) {
             cluster.form();
             try (ExampleProcess first = ExampleProcess.start(cluster.node(1), "LeaderElection")) {
                 String own = first.await("I lead, term ");
@@ -91,7 +91,7 @@ class ExamplesTest extends InteropTest {
 
     @Test
     void theLeaderStaysUntilItIsGone() {
-        try (Cluster cluster = Cluster.of("example-leader", RingSettings.quick(), QUORATE, REAL, QUORATE)) {
+        try (Cluster cluster = Cluster.of("example-leader", RingSettings.patient(), QUORATE, REAL, QUORATE)) {
             cluster.form();
             try (ExampleProcess third = ExampleProcess.start(cluster.node(3), "LeaderElection")) {
                 String own = third.await("I lead, term ");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What does not belong to the ring is refused, and harms nobody. */
 class HostileTrafficTest extends InteropTest {
-    private static final RingSettings CRYPTO = RingSettings.quick().withCrypto("nss", "aes256", "sha256");
+    private static final RingSettings CRYPTO = RingSettings.steady().withCrypto("nss", "aes256", "sha256");
     private static final Duration CHANGE = Duration.ofSeconds(12);
     /** Processes start in it too, which on a busy machine takes longer than any ring. */
     private static final Duration START = Duration.ofMinutes(1);

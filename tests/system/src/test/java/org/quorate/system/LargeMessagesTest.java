@@ -27,7 +27,7 @@ class LargeMessagesTest extends InteropTest {
 
     @Test
     void messagesBeyondOneRequestArriveWholeAndInOrder() {
-        try (Cluster cluster = Cluster.of("large-messages", RingSettings.quick(), REAL, QUORATE)) {
+        try (Cluster cluster = Cluster.of("large-messages", RingSettings.steady(), REAL, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("large", 1, 2);
             List<Integer> sizes =
@@ -51,7 +51,7 @@ class LargeMessagesTest extends InteropTest {
     @ParameterizedTest
     @MethodSource("rings")
     void whatASenderDidNotFinishIsDeliveredToNobody(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("partial-messages", RingSettings.quick(), kinds.toArray(Kind[]::new))) {
+        try (Cluster cluster = Cluster.of("partial-messages", RingSettings.patient(), kinds.toArray(Kind[]::new))) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("partial", 1, 2, 3);
             List<CpgClient> survivors = clients.subList(0, 2);

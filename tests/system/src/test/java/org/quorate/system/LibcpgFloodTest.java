@@ -28,7 +28,7 @@ class LibcpgFloodTest extends InteropTest {
 
     @Test
     void senderIsHeldBackUntilItReadsAndEveryMessageArrives() {
-        try (Cluster cluster = Cluster.of("libcpg-flood", RingSettings.quick(), QUORATE, QUORATE, QUORATE)) {
+        try (Cluster cluster = Cluster.of("libcpg-flood", RingSettings.steady(), QUORATE, QUORATE, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("flood", 1, 2, 3);
             // one in fragments, each answered; one just whole, without an answer; many small ones; more fragments
@@ -43,7 +43,7 @@ class LibcpgFloodTest extends InteropTest {
     /** Without the ring being held back the slow one would be 128 MiB behind after one or two seconds. */
     @Test
     void whoReadsAsFastAsItCanStaysHoweverFastTheOthersSend() {
-        try (Cluster cluster = Cluster.of("libcpg-slow", RingSettings.quick(), QUORATE, QUORATE, REAL)) {
+        try (Cluster cluster = Cluster.of("libcpg-slow", RingSettings.steady(), QUORATE, QUORATE, REAL)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("flood", 1, 2, 3);
             NativeCpgClient slow = (NativeCpgClient) clients.get(1);
@@ -67,7 +67,7 @@ class LibcpgFloodTest extends InteropTest {
 
     @Test
     void memberThatStopsToReadIsCutOffInBoundedMemoryAndTheOthersGoOn() {
-        try (Cluster cluster = Cluster.of("libcpg-stopped", RingSettings.quick(), QUORATE, QUORATE)) {
+        try (Cluster cluster = Cluster.of("libcpg-stopped", RingSettings.steady(), QUORATE, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("flood", 1, 2);
             CpgClient sender = clients.getFirst();

@@ -21,7 +21,7 @@ class MixedRingTest extends InteropTest {
      * A probe that is answered late, by a node that is just starting, counts as lost: the real node then stays at the smallest size
      * until it looks again, by default after half a minute.
      */
-    private static final RingSettings RING = RingSettings.quick().with("knet_pmtud_interval", "3");
+    private static final RingSettings RING = RingSettings.steady().with("knet_pmtud_interval", "3");
 
     static Stream<Arguments> rings() {
         List<RingSettings> settings = new ArrayList<>();

@@ -62,8 +62,7 @@ class NodeFaultsTest extends InteropTest {
     @ParameterizedTest
     @MethodSource("rings")
     void aPauseShorterThanTheTokenTimeoutChangesNothing(List<Kind> kinds) {
-        RingSettings settings = RingSettings.quick().with("token", "10000").withHeartbeats(100, 10_000);
-        try (Cluster cluster = Cluster.of("node-paused", settings, kinds.toArray(Kind[]::new))) {
+        try (Cluster cluster = Cluster.of("node-paused", RingSettings.steady(), kinds.toArray(Kind[]::new))) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("paused", 1, 2, 3);
             Membership before = cluster.awaitRingOfAll(CHANGE);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Ring and cluster file system in one process on two of three nodes; the third has the real corosync and a process of its own. */
 class OneProcessTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
-    private static final RingSettings RING = RingSettings.quick().with("token", "1500");
+    private static final RingSettings RING = RingSettings.patient();
     private static final String CONF = "totem {\n  cluster_name: oneprocess\n  config_version: 1\n}\n";
 
     @BeforeAll

@@ -18,7 +18,7 @@ class OrderedDeliveryTest extends InteropTest {
 
     @Test
     void streamsAreEqualWithTwoRealSenders() {
-        RingSettings settings = RingSettings.quick().withCrypto("nss", "aes256", "sha256");
+        RingSettings settings = RingSettings.steady().withCrypto("nss", "aes256", "sha256");
         try (Cluster cluster = Cluster.of("order-two-real", settings, REAL, REAL, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("order", 1, 2, 3);
@@ -29,7 +29,7 @@ class OrderedDeliveryTest extends InteropTest {
 
     @Test
     void streamsAreEqualWithTwoOwnSenders() {
-        try (Cluster cluster = Cluster.of("order-two-ours", RingSettings.quick(), QUORATE, REAL, QUORATE)) {
+        try (Cluster cluster = Cluster.of("order-two-ours", RingSettings.steady(), QUORATE, REAL, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("order", 1, 2, 3);
             sendAndCompare(clients, 390, ALL_SIZES, 0, Duration.ofSeconds(90));

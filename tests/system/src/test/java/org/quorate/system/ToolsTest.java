@@ -29,12 +29,10 @@ class ToolsTest extends InteropTest {
     /** A real node whose first probe is answered late looks again after half a minute. */
     private static final Duration DISCOVERY = Duration.ofMinutes(1);
 
-    private static final RingSettings RING = RingSettings.quick();
-
     /** Everything the tools said, by command line. */
-    private static SequencedMap<String, String> record(Kind kind, String name, Script script) {
+    private static SequencedMap<String, String> record(Kind kind, String name, RingSettings ring, Script script) {
         SequencedMap<String, String> transcript = new LinkedHashMap<>();
-        try (Cluster cluster = Cluster.of(name + "-" + kind, RING, kind, REAL)) {
+        try (Cluster cluster = Cluster.of(name + "-" + kind, ring, kind, REAL)) {
             cluster.form();
             Deadline.in(CHANGE).await("quorum", () -> cluster.node(1).isQuorate());
             Deadline.in(DISCOVERY).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
@@ -84,8 +82,12 @@ class ToolsTest extends InteropTest {
     }
 
     private static void compare(String name, Script script) {
-        CompletableFuture<SequencedMap<String, String>> other = Meanwhile.get(() -> record(REAL, name, script));
-        SequencedMap<String, String> ours = record(QUORATE, name, script);
+        compare(name, RingSettings.steady(), script);
+    }
+
+    private static void compare(String name, RingSettings ring, Script script) {
+        CompletableFuture<SequencedMap<String, String>> other = Meanwhile.get(() -> record(REAL, name, ring, script));
+        SequencedMap<String, String> ours = record(QUORATE, name, ring, script);
         SequencedMap<String, String> real = other.join();
         SoftAssertions all = new SoftAssertions();
         real.forEach((command, answer) ->
@@ -196,7 +198,7 @@ class ToolsTest extends InteropTest {
 
     @Test
     void cfgtool() {
-        compare("tools-cfg", recorder -> {
+        compare("tools-cfg", RingSettings.patient(), recorder -> {
             for (String options : List.of(
                     "",
                     "-s",
