@@ -24,13 +24,6 @@ class OldCpuStartTest extends InteropTest {
             "daemon.aot", List.of("daemon -v", "Corosync Cluster Engine"),
             "pmxcfs.aot", List.of("pmxcfs --help", "Usage"));
 
-    /** The caches fit only the package's own place, so it is mounted there, privately. */
-    private static final String EMULATED = """
-            mount -t overlay -o "lowerdir=$0/usr/lib:/usr/lib" overlay /usr/lib
-            mount --bind "$0/usr/lib/quorate" /usr/lib/quorate
-            exec /usr/lib/quorate/quorate $1
-            """;
-
     @Test
     void eachCacheStartsOnKvm64(@TempDir Path root) throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "kvm64 is an x86 CPU");
@@ -58,7 +51,11 @@ class OldCpuStartTest extends InteropTest {
 
         assertThat(COMMANDS).allSatisfy((cache, command) -> {
             Command.Outcome outcome = Command.of(
-                            "unshare", "--mount", "sh", "-ec", EMULATED, root.toString(), command.getFirst())
+                            "../../packaging/mounted",
+                            root.toString(),
+                            "sh",
+                            "-c",
+                            "/usr/lib/quorate/quorate " + command.getFirst())
                     .run();
             assertThat(outcome.stdout() + outcome.stderr())
                     .contains(command.getLast())
