@@ -84,7 +84,11 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The JVM of most modules' tests lives for seconds, in which the optimizing compiler costs more than it saves. -->
     <surefire.compiler>-XX:TieredStopAtLevel=1</surefire.compiler>
-    <surefire.argLine>-Xms128m -Xmx1g -XX:+UseSerialGC ${surefire.compiler} --enable-native-access=ALL-UNNAMED</surefire.argLine>
+    <!-- Modules whose tests compute for long use that compiler, but later and with less inlining, which saves a quarter of their CPU time. -->
+    <surefire.optimizing>-XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000
+      -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5</surefire.optimizing>
+    <surefire.argLine>-Xms300m -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages ${surefire.compiler}
+      --enable-native-access=ALL-UNNAMED</surefire.argLine>
   </properties>
 
   <dependencyManagement>

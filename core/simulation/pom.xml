@@ -13,7 +13,7 @@
   <name>Quorate simulation</name>
   <description>Virtual network, clock and faults for many nodes; invariants.</description>
   <properties>
-    <surefire.compiler>-XX:TieredStopAtLevel=4</surefire.compiler>
+    <surefire.compiler>${surefire.optimizing}</surefire.compiler>
   </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>

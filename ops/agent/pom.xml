@@ -14,7 +14,7 @@
   <description>The HTTPS service on port 8006.</description>
   <properties>
     <!-- RSA is ten times slower without the optimizing compiler. -->
-    <surefire.compiler>-XX:TieredStopAtLevel=4</surefire.compiler>
+    <surefire.compiler>${surefire.optimizing}</surefire.compiler>
   </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>

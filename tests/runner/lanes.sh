@@ -11,7 +11,7 @@ failed_steps=()
 around=()
 
 # Maven's own JVM lives for minutes and has the CPUs to share, so the optimizing compiler would cost more than it saves.
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
+export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xms256m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
 
 say() {
     printf 'check: %d:%02d %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"
@@ -63,10 +63,11 @@ lane() {
     done
     [ ${#own[@]} -gt 0 ] || return 0
     # A test that fails must not keep the modules after it from being tested; the report reads the results.
-    # jar:jar leaves the jars as they are, and only tells Maven where they lie.
+    # jar:jar leaves the jars as they are, and only tells Maven where they lie. The order starts the longest story, ThreeMachinesTest, first.
     logged "$name" "${around[@]}" nice -n "$niceness" mvn "${maven_options[@]}" -pl "$(joined "${own[@]}")" -am jar:jar surefire:test \
         "-Dtest=$(joined "${patterns[@]}")" "-Dgroups=($tags)$lane_tags" -DexcludedTestGroups= "-DforkCount=$forks" \
-        "-DtempDir=surefire-$name" -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || return
+        "-DtempDir=surefire-$name" -Dsurefire.runOrder=reversealphabetical \
+        -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || return
     # Maven ignores a JVM that has crashed, too, and then no report tells of it.
     ! grep -qE 'SurefireBooterForkException|There was an error in the forked process' "$logs/$name.log"
 }
@@ -85,19 +86,16 @@ use_package() {
     logged package nice -n -15 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
     rm -rf "$out/files" && dpkg-deb -x "$out"/quorate_*.deb "$out/files" || return
     maven_options+=("-Dinterop.package=$(echo "$out"/quorate_*.deb)" -Dinterop.quorate=/usr/lib/quorate/quorate)
-    # The caches fit only the package's own place. The mounts are private, so an installation on this machine stays as it is. The
-    # shared memory of killed daemons goes with them.
-    # shellcheck disable=SC2016 # for the inner shell
-    around=(unshare --mount sh -ec '
-        mount -t overlay -o "lowerdir=$0/usr/lib:/usr/lib" overlay /usr/lib
-        mount --bind "$0/usr/lib/quorate" /usr/lib/quorate
-        mount -t tmpfs shm /dev/shm
-        exec "$@"' "$out/files")
+    # With a private /dev/shm, the shared memory of killed daemons goes when the lane ends.
+    around=(packaging/mounted "$out/files" sh -ec 'mount -t tmpfs shm /dev/shm; exec "$@"' -)
 }
 
 run_lanes() {
+    local core_jvms=1
+    [ -z "$soak" ] || core_jvms=2
     start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
-    start core lane core 19 2 '' '^core/'
+    # Each further JVM would compile the simulation again. This lane has more to do than the next, so it gets a larger share.
+    start core lane core 17 "$core_jvms" '' '^core/'
     start architecture lane architecture 19 1 '' '^tests/architecture$'
     # A single class is quicker without the package, or makes it itself.
     if [ -n "${selected[tests/system]:-}" ] && [ "$mode" != test ] && command -v dpkg-deb >/dev/null; then

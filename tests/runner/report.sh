@@ -27,6 +27,18 @@ show_failures() {
     done
 }
 
+# Prints a line for each failed test, with the beginning of its message, for those who see only the end of the output.
+summarize_failures() {
+    local name
+    awk '$3 > 0 { print $5 }' <<<"$1" | while read -r name; do
+        awk '
+            function flush() { if (test) print "FAILED: " substr(test ":" message, 1, 600); test = message = "" }
+            / <<< (FAILURE|ERROR)!$/ { flush(); test = $0; sub(/^org\.quorate\./, "", test); sub(/ -- Time elapsed.*/, "", test); next }
+            test && length(message) < 600 { gsub(/[ \t]+/, " "); sub(/^ ?/, " "); message = message $0 }
+            END { flush() }' ./*/*/target/surefire-reports/"$name".txt | head -n 3 | grep . || echo "FAILED: $name"
+    done
+}
+
 # Prints the failures, the slowest classes and one last line. It fails if a test or a step has failed, or if no test has run.
 report() {
     local results passed failed skipped last
@@ -36,7 +48,7 @@ report() {
         echo "The slowest test classes:"
         sort -rn <<<"$results" | head -n $SLOWEST_CLASSES | awk '{ sub(/^org\.quorate\./, "", $5); printf "%7.0f s  %s\n", $1, $5 }'
     fi
-    awk '$3 > 0 { print "FAILED: " $5 }' <<<"$results"
+    summarize_failures "$results"
     read -r passed failed skipped < <(awk '{ all += $2; failed += $3; skipped += $4 } END { print all - failed - skipped, failed + 0, skipped + 0 }' <<<"$results")
 
     last="$passed passed, $failed failed, $skipped skipped in $((SECONDS / 60)) min $((SECONDS % 60)) s"

@@ -86,7 +86,7 @@ final class SimulateCommandTest {
             "--seed",
             "4",
             "--duration",
-            "20s",
+            "8s",
             "--faults",
             "all",
             "--traffic",

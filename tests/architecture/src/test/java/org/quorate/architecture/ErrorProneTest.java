@@ -99,7 +99,11 @@ class ErrorProneTest {
         command.add(Path.of(System.getProperty("java.home"), "bin", "javac").toString());
         // The optimizing compiler would take more CPU time than it saves.
         command.addAll(List.of(
-                "-J-XX:+UseSerialGC", "-J-Xms1500m", "-J-XX:TieredStopAtLevel=1", "-J-XX:ReservedCodeCacheSize=200m"));
+                "-J-XX:+UseSerialGC",
+                "-J-XX:+UseTransparentHugePages",
+                "-J-Xms1500m",
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:ReservedCodeCacheSize=200m"));
         // The checkers use the compiler's internals, as the formatter in Maven does.
         Files.readAllLines(SourceModule.ROOT.resolve(".mvn/jvm.config")).stream()
                 .filter(option -> option.startsWith("--add-"))

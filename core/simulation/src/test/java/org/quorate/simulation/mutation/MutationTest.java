@@ -71,11 +71,15 @@ class MutationTest {
             System.out.printf("| %s | %s | scenario | %s |%n", mutation.name(), mutation.bug(), found);
             return;
         }
+        LongFunction<String> core = mutation.isOfFiles() ? new MutantFilesRun() : new MutantRun();
         LongFunction<String> mutant = load(mutated, mutation.isOfFiles() ? MutantFilesRun.class : MutantRun.class);
         int seeds = mutation.isOfFiles() ? FILES_SEEDS : SEEDS;
         for (int i = 0; i < seeds; i++) {
             String found = mutant.apply(FIRST_SEED + i);
             if (!found.isEmpty()) {
+                assertThat(core.apply(FIRST_SEED + i))
+                        .as("the same seed without the mutation")
+                        .isEmpty();
                 System.out.printf("| %s | %s | %d | %s |%n", mutation.name(), mutation.bug(), i + 1, found);
                 return;
             }
@@ -85,14 +89,21 @@ class MutationTest {
                 .isEmpty();
     }
 
-    /** The same seeds on the core as it is: what finds a mutant must not find this. */
     @Test
-    void theCoreItselfPasses() throws Exception {
-        LongFunction<String> core = load(Map.of(), MutantRun.class);
+    void theLoaderItselfBreaksNothing() throws Exception {
+        assertThat(load(Map.of(), MutantRun.class).apply(FIRST_SEED)).isEmpty();
+        assertThat(load(Map.of(), MutantFilesRun.class).apply(FIRST_SEED)).isEmpty();
+    }
+
+    /** All seeds of the search on the core as it is. */
+    @Tag("soak")
+    @Test
+    void theCoreItselfPasses() {
+        LongFunction<String> core = new MutantRun();
         for (int i = 0; i < SEEDS; i++) {
             assertThat(core.apply(FIRST_SEED + i)).isEmpty();
         }
-        LongFunction<String> files = load(Map.of(), MutantFilesRun.class);
+        LongFunction<String> files = new MutantFilesRun();
         for (int i = 0; i < FILES_SEEDS; i++) {
             assertThat(files.apply(FIRST_SEED + i)).isEmpty();
         }

@@ -3,17 +3,26 @@ package org.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The key changes while everybody sends all it can and datagrams get lost: nobody leaves, and the old key is forgotten. */
 class RekeyTest {
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("quorate.rekeys", 12));
+    static LongStream moreSeeds() {
+        return LongStream.rangeClosed(5, Long.getLong("quorate.rekeys", 40));
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("moreSeeds")
+    void theRingStaysWithMoreSeeds(long seed) throws ScenarioSyntaxException {
+        theRingStays(seed);
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @ValueSource(longs = {1, 2, 3, 4})
     void theRingStays(long seed) throws ScenarioSyntaxException {
         String crypto = seed % 2 == 0 ? "" : "crypto aes256 sha256\n";
         Scenario scenario = ScenarioParser.parse(

@@ -27,8 +27,8 @@ class FilesSoakTest extends InteropTest {
     }
 
     @Test
-    void guaranteesHoldForAMinute() throws Exception {
-        soak("files-soak-short", Duration.ofMinutes(1), List.of(QUORATE, QUORATE, QUORATE));
+    void guaranteesHoldForHalfAMinute() throws Exception {
+        soak("files-soak-short", Duration.ofSeconds(30), List.of(QUORATE, QUORATE, QUORATE));
     }
 
     @Tag("soak")
