@@ -91,8 +91,8 @@ use_package() {
 }
 
 run_lanes() {
-    local core_jvms=1
-    [ -z "$soak" ] || core_jvms=2
+    local core_jvms=1 ring_jvms=2
+    [ -z "$soak" ] || core_jvms=2 ring_jvms=3
     start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
     # Each further JVM would compile the simulation again. This lane has more to do than the next, so it gets a larger share.
     start core lane core 17 "$core_jvms" '' '^core/'
@@ -103,9 +103,14 @@ run_lanes() {
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
         start machines lane machines -10 2 '&machines' '^tests/system$'
-        start rings lane rings -10 2 '&!machines' '^tests/system$'
+        start rings lane rings -10 "$ring_jvms" '&!machines&!timed' '^tests/system$'
     fi
     finish_steps
+    # These long tests measure a bound that is a matter of safety, and other tests would distort it.
+    if [ "$tags" != '!soak' ] && [[ " ${failed_steps[*]} " != *' package '* ]]; then
+        start timed lane timed -10 2 '&timed' '^tests/system$'
+        finish_steps
+    fi
 }
 
 run_selection() {

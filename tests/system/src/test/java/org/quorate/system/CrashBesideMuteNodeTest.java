@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Node 4 of five cannot send, and node 5 is killed right afterwards. Node 4 must leave its ring about when the majority has a new one. */
 @Tag("soak")
+@Tag("timed")
 class CrashBesideMuteNodeTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -7,6 +7,7 @@ import static org.quorate.system.Kind.REAL;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -60,6 +61,7 @@ class OneWayFaultsTest extends InteropTest {
     /** corosync grants and holds no lease, so nobody in its ring is evicted early. */
     @Test
     @Tag("soak")
+    @Tag("timed")
     void aRingWithCorosyncGoesByTheTimeouts() {
         try (Ring ring = new Ring("one-way-mixed", LEASES, QUORATE, QUORATE, REAL)) {
             for (int victim : List.of(3, 1)) {
@@ -76,15 +78,17 @@ class OneWayFaultsTest extends InteropTest {
     @ParameterizedTest
     @EnumSource
     @Tag("soak")
+    @Tag("timed")
     void twoSidesAreQuorateTogetherNoLongerThanWithCorosync(Fault fault) {
-        long corosync = longestOverlapMs("corosync", TIMEOUTS, REAL, fault);
-        long timeouts = longestOverlapMs("timeouts", TIMEOUTS, QUORATE, fault);
-        long leases = longestOverlapMs("leases", LEASES, QUORATE, fault);
+        // The three clusters run at the same time, so that the host treats them alike.
+        CompletableFuture<Long> corosync = Meanwhile.get(() -> longestOverlapMs("corosync", TIMEOUTS, REAL, fault));
+        CompletableFuture<Long> timeouts = Meanwhile.get(() -> longestOverlapMs("timeouts", TIMEOUTS, QUORATE, fault));
+        CompletableFuture<Long> leases = Meanwhile.get(() -> longestOverlapMs("leases", LEASES, QUORATE, fault));
+        CompletableFuture.allOf(corosync, timeouts, leases).join();
 
-        // Whether a cut costs the time of holding depends on where the token is, so a few cuts of corosync may not show
-        // it.
-        assertThat(timeouts).isLessThan(Math.max(corosync, HOLD_MS) + SCHEDULING_MS);
-        assertThat(leases).isLessThanOrEqualTo(Math.max(corosync, 0));
+        // Whether a cut costs the hold time depends on where the token is, so a few cuts of corosync may not show it.
+        assertThat(timeouts.join()).isLessThan(Math.max(corosync.join(), HOLD_MS) + SCHEDULING_MS);
+        assertThat(leases.join()).isLessThanOrEqualTo(Math.max(corosync.join(), 0));
     }
 
     private static long longestOverlapMs(String name, RingSettings settings, Kind kind, Fault fault) {
