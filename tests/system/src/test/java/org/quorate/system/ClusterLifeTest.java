@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rarer days of a cluster. */
-class ClusterLifeTest extends MachineStory {
+/** The rarer days of a cluster, which begin with the {@link LiveDrills}. */
+class ClusterLifeTest extends LiveDrills {
     private static final String PASSWORD = "--data-urlencode 'password=" + BootedMachine.PASSWORD + "'";
 
     @Test
@@ -45,6 +45,7 @@ class ClusterLifeTest extends MachineStory {
     @Test
     @Step(from = "oneNode", to = "threeNodes")
     @Order(3)
+    @Tag("soak")
     void twoJoinAtOnceAndOneThatIsKilledAsAMemberIsFinished() {
         MachineRoom.inParallel(
                 List.of(two, three),
@@ -58,7 +59,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(4)
+    @Order(20)
     void linksAndAddressesChangeUnderOneRing() {
         String ring = "corosync-quorumtool -s | grep 'Ring ID'";
         String before = one.output(ring);
@@ -72,7 +73,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(5)
+    @Order(21)
     @Tag("soak")
     void anAddressThatCannotBeReachedIsRolledBack() {
         String ring = "corosync-quorumtool -s | grep 'Ring ID'";
@@ -85,7 +86,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(6)
+    @Order(22)
     void aNodeGetsAnotherNameWithItsGuests() {
         two.output("echo 'name: web' >/etc/pve/qemu-server/100.conf");
         assertThat(refused(two, "pvecm rename second")).contains("/etc/hosts");
@@ -99,7 +100,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(7)
+    @Order(23)
     void anEmptyKeyOfTheAuthorityIsNamedAndMadeAnew() {
         String names = one + "," + two.output("hostname").strip();
         assertThat(one.output(": >/etc/pve/priv/pve-root-ca.key; pvecm updatecerts 2>&1"))
@@ -110,7 +111,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(8)
+    @Order(24)
     void aMachineInstalledAnewTakesItsOldPlace() throws IOException {
         String oldKey = three.output("echo 'name: mail' >/etc/pve/lxc/200.conf; cut -d' ' -f2 /root/.ssh/id_rsa.pub")
                 .strip();
@@ -130,7 +131,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(9)
+    @Order(25)
     void aNodeLeavesAndJoinsBySshWithDebiansCorosyncOnEitherSide() {
         three.output("rm -f /etc/pve/lxc/200.conf; pvecm leave --yes");
         assertOneCluster(one, two);
@@ -145,13 +146,22 @@ class ClusterLifeTest extends MachineStory {
                 + BootedMachine.PASSWORD + "' >/root/say; chmod +x /root/say;"
                 + "SSH_ASKPASS=/root/say SSH_ASKPASS_REQUIRE=force pvecm add 10.77.0.1 --use_ssh" + links(three));
         assertOneCluster(one, two, three);
-        two.output("rm -f /etc/pve/qemu-server/100.conf; pvecm leave --yes; " + add(two));
+    }
+
+    @Test
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(26)
+    void aJoinThatIsKilledAsAMemberIsFinished() {
+        two.output("rm -f /etc/pve/qemu-server/100.conf; pvecm leave --yes");
+        assertThat(two.run(signalled(add(two), "gets its vote", "KILL")).stdout())
+                .contains("gets its vote");
+        two.await("! test -e /var/lib/pve-cluster/join.json");
         assertOneCluster(one, two, three);
     }
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(10)
+    @Order(27)
     @Tag("soak")
     void servicesComeBackAfterACrashAndBeforeTheirAddresses() {
         two.output("systemctl kill -s KILL corosync pve-cluster");
@@ -164,14 +174,14 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(11)
+    @Order(28)
     void thePackageIsInstalledAgainWhileAnotherNodeWrites() {
         upgrade(1);
     }
 
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
-    @Order(12)
+    @Order(29)
     @Tag("soak")
     void andSoOnEveryNodeInTurn() {
         upgrade(1, 2, 3);
@@ -193,7 +203,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "threeNodes", to = "twoNodes")
-    @Order(13)
+    @Order(30)
     void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() throws IOException {
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
@@ -210,7 +220,7 @@ class ClusterLifeTest extends MachineStory {
 
     @Test
     @Step(from = "twoNodes", to = "threeNodes")
-    @Order(14)
+    @Order(31)
     @Tag("soak")
     void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
         three.await("test -e /etc/pve/local/pve-ssl.pem");

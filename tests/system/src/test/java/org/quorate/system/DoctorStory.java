@@ -23,9 +23,8 @@ abstract class DoctorStory extends MachineStory {
 
     private int restores;
 
-    void formCluster(Runnable duringTheLastJoin) throws IOException {
+    void prepareForDrills() {
         MachineRoom.inParallel(room.all(), machine -> {
-            MachineRoom.install(machine);
             // as for an operator who has been on each node before
             machine.output(
                     "echo StrictHostKeyChecking accept-new >/etc/ssh/ssh_config.d/drills.conf; dpkg-deb -x /var/cache/apt/archives/corosync_*.deb /opt/real");
@@ -33,7 +32,10 @@ abstract class DoctorStory extends MachineStory {
             machine.output(
                     "mkdir -p /run/systemd/system/corosync.service.d; printf '[Service]\\nWatchdogSec=0\\n' >/run/systemd/system/corosync.service.d/drills.conf; systemctl daemon-reload");
         });
-        one.output("pvecm create drills" + links(one));
+    }
+
+    /** The second and the third machine join the first. */
+    void completeCluster(Runnable duringTheLastJoin) throws IOException {
         two.output(add(two));
         CompletableFuture<String> join =
                 CompletableFuture.supplyAsync(() -> three.output(add(three)), work -> new Thread(work).start());
@@ -46,8 +48,26 @@ abstract class DoctorStory extends MachineStory {
     }
 
     void healthyCluster() throws IOException {
-        formCluster(() -> Deadline.seconds(1).elapse());
+        installed();
+        prepareForDrills();
+        one.output("pvecm create drills" + links(one));
+        completeCluster(() -> Deadline.seconds(1).elapse());
         awaitHealth(one);
+    }
+
+    void clusterOnCorosync() throws IOException {
+        healthyCluster();
+        changeToRealCorosync();
+    }
+
+    /** Undoes {@link #prepareForDrills} and {@link #changeToRealCorosync}, on one node after the other. */
+    void changeBackToQuorate() {
+        for (BootedMachine machine : room.all()) {
+            machine.output(
+                    "rm -r /etc/ssh/ssh_config.d/drills.conf /run/systemd/system/corosync.service{,.d};"
+                            + " systemctl daemon-reload; systemctl restart corosync; readlink /proc/$(pidof corosync)/exe | grep quorate");
+        }
+        assertOneCluster(one, two, three);
     }
 
     void changeToRealCorosync() {

@@ -7,6 +7,8 @@ import static org.quorate.system.Kind.REAL;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +19,18 @@ class NodeFaultsTest extends InteropTest {
 
     static Stream<List<Kind>> rings() {
         return Stream.of(List.of(REAL, REAL, QUORATE), List.of(REAL, QUORATE, REAL));
+    }
+
+    static Stream<List<Kind>> withOurVictim() {
+        return rings().filter(kinds -> kinds.getLast() == QUORATE);
+    }
+
+    @Tag("soak")
+    @Test
+    void corosyncIsPausedAndFrozen() {
+        List<Kind> kinds = List.of(REAL, QUORATE, REAL);
+        aPauseShorterThanTheTokenTimeoutChangesNothing(kinds);
+        aFrozenNodeIsLeftOutAndTakenBack(kinds);
     }
 
     @ParameterizedTest
@@ -60,7 +74,7 @@ class NodeFaultsTest extends InteropTest {
 
     /** The token timeout is so long that a busy machine cannot make the pause reach it. */
     @ParameterizedTest
-    @MethodSource("rings")
+    @MethodSource("withOurVictim")
     void aPauseShorterThanTheTokenTimeoutChangesNothing(List<Kind> kinds) {
         try (Cluster cluster = Cluster.of("node-paused", RingSettings.steady(), kinds.toArray(Kind[]::new))) {
             cluster.form();
@@ -79,7 +93,7 @@ class NodeFaultsTest extends InteropTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rings")
+    @MethodSource("withOurVictim")
     void aFrozenNodeIsLeftOutAndTakenBack(List<Kind> kinds) {
         try (Cluster cluster = Cluster.of("node-frozen", RingSettings.quick(), kinds.toArray(Kind[]::new))) {
             cluster.form();

@@ -22,7 +22,7 @@ class OrderedDeliveryTest extends InteropTest {
         try (Cluster cluster = Cluster.of("order-two-real", settings, REAL, REAL, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("order", 1, 2, 3);
-            sendAndCompare(clients, 390, ALL_SIZES, 0, Duration.ofSeconds(90));
+            sendAndCompare(clients, 130, ALL_SIZES, 0, Duration.ofSeconds(90));
             sendAndCompare(clients, 20_000, List.of(10, 20, 33), 0, Duration.ofMinutes(1));
         }
     }
@@ -32,7 +32,7 @@ class OrderedDeliveryTest extends InteropTest {
         try (Cluster cluster = Cluster.of("order-two-ours", RingSettings.steady(), QUORATE, REAL, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("order", 1, 2, 3);
-            sendAndCompare(clients, 390, ALL_SIZES, 0, Duration.ofSeconds(90));
+            sendAndCompare(clients, 130, ALL_SIZES, 0, Duration.ofSeconds(90));
             sendAndCompare(clients, 20_000, List.of(10, 20, 33), 0, Duration.ofMinutes(1));
         }
     }

@@ -14,25 +14,30 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * The doctor on machines: quiet on a healthy cluster, and right on a broken one, be its engines Quorate or corosync. The five drills here
- * show that facts are gathered correctly; {@code RecordedDrillsTest} of the module {@code diagnosis} replays all the others.
+ * show that facts are gathered correctly; {@code RecordedDrillsTest} of the module {@code diagnosis} replays all the others. These are
+ * steps 10 to 19 of {@link ClusterLifeTest}, so that they need no machines of their own.
  */
-class DrillsTest extends DoctorStory {
+abstract class LiveDrills extends DoctorStory {
     /** For so long the doctor promises to keep quiet about a node that restarts (QR-NODE-001). */
     private static final int RESTART_GRACE_SECONDS = 15;
 
     @Test
-    @Step(from = "bare", to = "healthyCluster")
-    @Order(1)
+    @Step(from = "oneNode", to = "healthyCluster")
+    @Order(10)
     void aJoinIsNoFinding() throws IOException {
-        // until the third has its vote, two nodes do have no margin
-        formCluster(() -> assertThat(lasting(one)).isSubsetOf("QR-QUORUM-004"));
+        prepareForDrills();
+        completeCluster(() -> {
+            // until the third has its vote, two nodes do have no margin
+            assertThat(lasting(one)).isSubsetOf("QR-QUORUM-004");
+            Deadline.seconds(2).elapse();
+        });
         MachineRoom.inParallel(room.all(), DoctorStory::awaitHealth);
         one.await("quorate doctor --cluster | grep 'pvhp3 (node 3) .* 4 of 4 links up'");
     }
 
     @Test
     @Step(from = "healthyCluster", to = "healthyCluster")
-    @Order(2)
+    @Order(11)
     void norIsLoadNorARestart() {
         MachineRoom.inParallel(
                 room.all(),
@@ -59,7 +64,7 @@ class DrillsTest extends DoctorStory {
 
     @Test
     @Step(from = "healthyCluster", to = "healthyCluster")
-    @Order(3)
+    @Order(12)
     void aUserWhoIsNotRootGetsTheSame() {
         one.await(
                 "setpriv --reuid nobody --regid nogroup --clear-groups quorate doctor --json | grep -F '\"unknown\":[]'");
@@ -67,21 +72,28 @@ class DrillsTest extends DoctorStory {
 
     @TestFactory
     @Step(from = "healthyCluster", to = "healthyCluster")
-    @Order(4)
+    @Order(13)
     Stream<DynamicTest> eachDrillIsNamedAndMended() throws IOException {
         List<Drill> drills = Drill.live(Drill.Ring.QUORATE);
         return tests(Drill.Ring.QUORATE, drills, drill -> drill.equals(drills.getFirst()));
     }
 
     @TestFactory
-    @Step(from = "healthyCluster")
-    @Order(5)
+    @Step(from = "healthyCluster", to = "clusterOnCorosync")
+    @Order(14)
     Stream<DynamicTest> andSoOnARingOfCorosync() throws IOException {
         long changedMs = System.currentTimeMillis();
         changeToRealCorosync();
         awaitHealth(one);
         Deadline.seconds(90).await("corosync's start in the history", () -> hasStartedSince(changedMs));
         return tests(Drill.Ring.COROSYNC, Drill.live(Drill.Ring.COROSYNC), _ -> false);
+    }
+
+    @Test
+    @Step(from = "clusterOnCorosync", to = "threeNodes")
+    @Order(15)
+    void theRingChangesBackToQuorate() {
+        changeBackToQuorate();
     }
 
     /** Only entries after the change count, because the journal also has the starts of Quorate. */
