@@ -34,6 +34,7 @@ final class DaemonProcess implements AutoCloseable {
                 "@../../packaging/jvm/daemon.args",
                 "-Xmx" + mebibytes + "m",
                 "-XX:TieredStopAtLevel=1",
+                "-Dorg.quorate.control.nodeTimeoutMs=20000",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -70,6 +70,7 @@ final class RecordedDaemon implements AutoCloseable {
                         "@../../packaging/jvm/daemon.args",
                         "-Xmx48m",
                         "-XX:TieredStopAtLevel=1",
+                        "-Dorg.quorate.control.nodeTimeoutMs=20000",
                         "--enable-native-access=ALL-UNNAMED",
                         "-cp",
                         System.getProperty("java.class.path"),

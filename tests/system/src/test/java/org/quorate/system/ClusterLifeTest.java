@@ -207,8 +207,15 @@ class ClusterLifeTest extends LiveDrills {
     void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() throws IOException {
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
-        // that service would give the lock back
-        refused(one, "systemctl stop quorate-api; " + signalled("pvecm delnode pvhp3", "Killing", "KILL"));
+        // The command is killed while it waits for a second lock, so it holds exactly the first. The service would give
+        // that back.
+        String secondLock = "/etc/pve/priv/lock/file-priv_authorized_keys";
+        two.await("mkdir " + secondLock);
+        refused(
+                one,
+                "systemctl stop quorate-api; "
+                        + signalled("pvecm delnode pvhp3", "trying to acquire cfs lock", "KILL"));
+        one.output("rmdir " + secondLock);
         assertThat(one.output("test -d /etc/pve/priv/lock/file-corosync_conf && pvecm delnode pvhp3 2>&1"))
                 .doesNotContain("trying to acquire");
         assertOneCluster(one, two);

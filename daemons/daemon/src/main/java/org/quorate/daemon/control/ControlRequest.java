@@ -17,8 +17,11 @@ import org.quorate.config.cmap.CmapValue;
 
 /** Carries out one request of the JSON protocol. The names of the operations are here and in docs/reference/control-protocol.md. */
 final class ControlRequest {
-    /** What the node's thread may take before the client is told that it does not answer. */
-    static final long NODE_TIMEOUT_MS = 500;
+    /**
+     * What the node's thread may take before the client is told that it does not answer. Tests raise it for daemons that start without
+     * an AOT cache on a busy machine.
+     */
+    static final long NODE_TIMEOUT_MS = Long.getLong("org.quorate.control.nodeTimeoutMs", 500);
 
     /** The same for what needs other nodes. */
     static final long CLUSTER_TIMEOUT_MS = 10_000;
