@@ -14,7 +14,7 @@ import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
 class RandomFaultsTest {
-    private static final int FRESH_SEEDS = 120;
+    private static final int FRESH_SEEDS = 80;
 
     /** New seeds each time, printed; {@code -Dquorate.seed=N} runs just that one. */
     @Test

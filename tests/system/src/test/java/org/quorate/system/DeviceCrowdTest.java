@@ -8,20 +8,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One server has 1000 clusters, and all of them again after it was killed. Prints the figures of docs/operating/qdevice.md. */
+@Tag("soak")
 class DeviceCrowdTest extends InteropTest {
-    @Test
-    void inClear(@TempDir Path work) throws IOException {
-        measure(Kind.QUORATE, "off", 0, work);
-    }
-
     @ParameterizedTest
-    @Tag("soak")
     @CsvSource({"QUORATE, req, 16", "QUORATE, off, 16"})
     void measure(Kind kind, String tls, int idleSeconds, @TempDir Path work) throws IOException {
         requireProgram("corosync-qnetd");

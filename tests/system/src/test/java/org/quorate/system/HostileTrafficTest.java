@@ -37,6 +37,7 @@ class HostileTrafficTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void ourNodeWithAnotherKeyStaysOut() {
         try (Cluster cluster = Cluster.of("wrong-key-ours", CRYPTO, REAL, QUORATE, REAL)) {
             cluster.node(2).replaceAuthkey(Cluster.authkey(2));
@@ -46,6 +47,7 @@ class HostileTrafficTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void ourNodeWithoutCryptoStaysOut() {
         try (Cluster cluster = Cluster.of("no-crypto-ours", CRYPTO, REAL, QUORATE, REAL)) {
             cluster.rewriteConfig(2, CRYPTO.withoutCrypto());

@@ -27,10 +27,11 @@ class NodeFaultsTest extends InteropTest {
 
     @Tag("soak")
     @Test
-    void corosyncIsPausedAndFrozen() {
+    void corosyncIsPausedFrozenAndCutOff() {
         List<Kind> kinds = List.of(REAL, QUORATE, REAL);
         aPauseShorterThanTheTokenTimeoutChangesNothing(kinds);
         aFrozenNodeIsLeftOutAndTakenBack(kinds);
+        partitionsGoOnAndMerge(kinds);
     }
 
     @ParameterizedTest
@@ -119,7 +120,7 @@ class NodeFaultsTest extends InteropTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rings")
+    @MethodSource("withOurVictim")
     void partitionsGoOnAndMerge(List<Kind> kinds) {
         try (Cluster cluster = Cluster.of("partition", RingSettings.quick(), kinds.toArray(Kind[]::new))) {
             cluster.form();

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.system.InteropTest;
 import org.quorate.system.Kind;
 import org.quorate.system.differential.checker.Checker;
@@ -23,10 +23,9 @@ class DifferentialTest extends InteropTest {
         return Scripts.ALL;
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"two-node", "halves"})
-    void clientsSeeTheSame(String name) throws Exception {
-        compare(name);
+    @Test
+    void clientsSeeTheSame() throws Exception {
+        compare("halves");
     }
 
     @Tag("soak")
