@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ final class Browser implements AutoCloseable {
         }
     }
 
+    static final String NETWORK_CHANGED = "ERR_NETWORK_CHANGED";
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PATIENCE_SECONDS = 120;
     private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)\\.");
@@ -50,6 +53,7 @@ final class Browser implements AutoCloseable {
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE 10.77.*");
 
     private final List<String> prefix;
+    private final List<String> complaints = new ArrayList<>();
     private final Path directory = Files.createTempDirectory("browser");
     private final Process driver;
     private String session = "";
@@ -100,8 +104,23 @@ final class Browser implements AutoCloseable {
         resize(Screen.WIDE);
     }
 
+    /** Loads the page, and again if the browser has dropped a request, as it does whenever another test changes this machine's interfaces. */
     void open(String url) {
-        post("/url", Map.of("url", url));
+        Deadline.seconds(PATIENCE_SECONDS).await(url + " to load while no interface changes", () -> loads(url));
+    }
+
+    private boolean loads(String url) {
+        try {
+            post("/url", Map.of("url", url));
+        } catch (IllegalStateException failure) {
+            if (String.valueOf(failure.getMessage()).contains(NETWORK_CHANGED)) {
+                return false;
+            }
+            throw failure;
+        }
+        List<String> logged = log("browser");
+        complaints.addAll(logged);
+        return logged.stream().noneMatch(line -> line.contains(NETWORK_CHANGED));
     }
 
     void resize(Screen screen) {
@@ -188,7 +207,10 @@ final class Browser implements AutoCloseable {
 
     /** Warnings and errors of the console since the last call; what a page's policy has blocked is among them. */
     List<String> complaints() {
-        return log("browser");
+        List<String> all =
+                Stream.concat(complaints.stream(), log("browser").stream()).toList();
+        complaints.clear();
+        return all;
     }
 
     private List<String> log(String type) {

@@ -151,7 +151,7 @@ class DashboardTest {
                 .isZero();
         assertThat(browser.requests()).contains(url + "events").allMatch(request -> request.startsWith(url));
         // other tests change this machine's interfaces, upon which a browser drops its connections
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("ERR_NETWORK_CHANGED"));
+        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains(Browser.NETWORK_CHANGED));
     }
 
     @Test
