@@ -80,6 +80,13 @@ class RandomFaultsTest {
         }
     }
 
+    /** Node 1 still reports a ring of its own from before, because it waits for its dead device. Node 2 rightly goes on alone. */
+    @Test
+    void theWinnerIsNotBlamedForANodeThatWaitsForItsDevice() throws InterruptedException {
+        assertThat(SeedSearch.ofSeeds(47_627_414_949_683L, 1, Length.DEVICE, 1).failures())
+                .isEmpty();
+    }
+
     @Test
     void aQuorumDeviceNeverMakesTwoPartitionsQuorate() throws InterruptedException {
         long[] seeds = FreshSeeds.of(FRESH_SEEDS).toArray();

@@ -153,7 +153,7 @@ final class NoSplitBrain extends Invariant {
         TotemParameters totem = node.configuration().totem();
         long staleMs = (now - old.staleNanos) / NANOS_PER_MS;
         long steadyMs = Math.min(staleMs, (now - Math.max(cluster.lastFaultNanos(), lastLinkBackNanos)) / NANOS_PER_MS);
-        long slackMs = driftMs(cluster, totem) + deviceWaitMs(node);
+        long slackMs = driftMs(cluster, totem) + Math.max(deviceWaitMs(node), earlierReportsWaitMs(old, later));
         if (staleMs > mostAfterOneCutMs(node) + slackMs
                 && old.members.size() == cluster.nodes().size()
                 && node.equals(Connectivity.onlyVictim(cluster, old.sinceNanos))) {
@@ -162,6 +162,16 @@ final class NoSplitBrain extends Invariant {
                 && Connectivity.isSteady(cluster)) {
             report(old, later, "for " + steadyMs + " ms in a steady network");
         }
+    }
+
+    /**
+     * Two reports without a common member supersede each other, so both nodes are judged. If the node with the earlier ring waits for its
+     * device, that one wait is the cause in both judgments.
+     */
+    private static long earlierReportsWaitMs(Report judged, Report other) {
+        return Long.compareUnsigned(other.ring.seq(), judged.ring.seq()) < 0 && judged.supersedes(other)
+                ? deviceWaitMs(other.process.node())
+                : 0;
     }
 
     private long mostAfterOneCutMs(SimulatedNode node) {
