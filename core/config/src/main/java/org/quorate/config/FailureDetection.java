@@ -10,12 +10,12 @@ import org.quorate.config.key.TotemKeys;
  * @param fastFailover whether the exit of this node's process is announced to the other nodes
  * @param silenceMs {@code totem.silence_timeout} as configured, in ms
  * @param leaseMs how long a quorum lease outlasts the last contact, in ms; 0 if this node grants no leases
- * @param isOfLayout3 whether the node behaves as the program that wrote recordings of layout 3; only a replay sets it
+ * @param replayedLayout 3 or 4 if the node behaves as the program that wrote recordings of that layout, else 0; only a replay sets it
  */
 public record FailureDetection(
-        boolean fastRecovery, boolean fastFailover, int silenceMs, int leaseMs, boolean isOfLayout3) {
+        boolean fastRecovery, boolean fastFailover, int silenceMs, int leaseMs, int replayedLayout) {
     /** Nothing: as corosync. */
-    public static final FailureDetection BY_TIMEOUTS = new FailureDetection(false, false, 0, 0, false);
+    public static final FailureDetection BY_TIMEOUTS = new FailureDetection(false, false, 0, 0, 0);
 
     static FailureDetection of(KeyValues values) {
         int silenceMs = values.integer(TotemKeys.SILENCE_TIMEOUT_MS);
@@ -26,16 +26,31 @@ public record FailureDetection(
                 values.isOn(TotemKeys.FAST_FAILOVER),
                 silenceMs,
                 (int) Math.min(silenceMs, Math.max(TotemKeys.MIN_SILENCE_MS, timeoutsMs)),
-                false);
+                0);
     }
 
     /** The same settings as the program that wrote recordings of layout 3 understood them. */
     public FailureDetection ofLayout3() {
-        return new FailureDetection(fastRecovery, fastFailover, silenceMs, 0, true);
+        return new FailureDetection(fastRecovery, fastFailover, silenceMs, 0, 3);
+    }
+
+    /** The same settings as the program that wrote recordings of layout 4 understood them. */
+    public FailureDetection ofLayout4() {
+        return new FailureDetection(fastRecovery, fastFailover, silenceMs, leaseMs, 4);
+    }
+
+    /** Whether the node behaves as the program that wrote recordings of layout 3. */
+    public boolean isOfLayout3() {
+        return replayedLayout == 3;
+    }
+
+    /** Whether every ping restarts the wait for a pong, which keeps a dead link up for longer. It never does outside of a replay. */
+    public boolean everyPingRestartsWait() {
+        return replayedLayout != 0;
     }
 
     /** Whether ICMP "port unreachable" evicts a node. It never does outside of a replay. */
     public boolean evictsOnIcmp() {
-        return isOfLayout3 && fastFailover;
+        return isOfLayout3() && fastFailover;
     }
 }

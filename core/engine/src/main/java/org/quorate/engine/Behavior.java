@@ -12,10 +12,17 @@ public enum Behavior {
     LAYOUT_2,
     /** Recordings of layout 3: among other things, ICMP errors evict a node. */
     LAYOUT_3,
+    /** Recordings of layout 4: pings of the heartbeat and of leases delay the detection of a dead link. */
+    LAYOUT_4,
     /** Every node that is not a replay of an older recording. */
     CURRENT;
 
     private static final int LAYOUT_3_LINGER_MS = 3;
+
+    /** Whether this program announces the exit of its process. */
+    boolean hasExitNotices() {
+        return this != LAYOUT_2 && this != LAYOUT_3;
+    }
 
     /** The configured parameters with this program's defaults; {@code cmap} tells which keys are set. */
     TotemParameters totem(TotemParameters configured, Cmap cmap) {
@@ -29,6 +36,7 @@ public enum Behavior {
         return switch (this) {
             case LAYOUT_2 -> FailureDetection.BY_TIMEOUTS;
             case LAYOUT_3 -> configured.ofLayout3();
+            case LAYOUT_4 -> configured.ofLayout4();
             case CURRENT -> configured;
         };
     }

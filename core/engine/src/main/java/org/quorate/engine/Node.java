@@ -141,9 +141,10 @@ public final class Node {
             totem.deliverAheadAsInLayout3();
         }
         links.connect(totem);
-        exitNotice = network instanceof KnetNetwork knet && surroundings.behavior() == Behavior.CURRENT
-                ? new ExitNoticePublisher(knet, totem, random, outputs)
-                : null;
+        exitNotice =
+                network instanceof KnetNetwork knet && surroundings.behavior().hasExitNotices()
+                        ? new ExitNoticePublisher(knet, totem, random, outputs)
+                        : null;
         if (udp != null) {
             udp.connect(totem);
         }

@@ -6,6 +6,7 @@ import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
+import org.quorate.config.FailureDetection;
 
 /**
  * Pings beyond those of the heartbeat (docs/operating/failures.md). One that is not answered in time is sent again, so that a link is judged by its
@@ -37,9 +38,7 @@ final class Inquiries {
     private final LinkSelection selection;
     private final KnetListener above;
     private final Timer step;
-    private boolean isOn;
-    private boolean detectsDeafHosts;
-    private boolean isOfLayout3;
+    private FailureDetection detection = FailureDetection.BY_TIMEOUTS;
     private int open;
     private IntSupplier lastSeq = () -> 0;
 
@@ -59,9 +58,9 @@ final class Inquiries {
         this.step = timers.create("unanswered pings", this::onStep);
     }
 
-    /** While it is off, pings that are asked for are sent, and nothing follows from them. */
-    void setOn(boolean on) {
-        if (isOn && !on) {
+    /** Without {@code fast_recovery}, pings that are asked for are sent, and nothing follows from them. */
+    void configure(FailureDetection next) {
+        if (isOn() && !next.fastRecovery()) {
             for (Host host : hosts.all()) {
                 for (Link link : host.links) {
                     if (link != null) {
@@ -70,17 +69,7 @@ final class Inquiries {
                 }
             }
         }
-        isOn = on;
-    }
-
-    /** Off only in the replay of a recording whose program did not do it. */
-    void setDetectsDeafHosts(boolean detects) {
-        detectsDeafHosts = detects;
-    }
-
-    /** For the replay of a recording of layout 3, whose node hurried a lost link for one pong timeout. */
-    void setOfLayout3(boolean ofLayout3) {
-        isOfLayout3 = ofLayout3;
+        detection = next;
     }
 
     /** @param source of the number of this node's last message, which every ping tells */
@@ -115,14 +104,20 @@ final class Inquiries {
         onPingSent(link);
     }
 
-    /** Of the heartbeat's pings, too. */
+    /**
+     * Of the heartbeat's pings and of lease renewals, too. They must not restart the wait for an earlier ping's answer: misses would be counted
+     * later, and a dead link would stay up for longer than with corosync.
+     */
     void onPingSent(Link link) {
         Inquiry inquiry = link.inquiry;
         inquiry.askedNanos = timers.nowNanos();
+        if (!inquiry.isOpen || detection.everyPingRestartsWait()) {
+            inquiry.waitingSinceNanos = inquiry.askedNanos;
+        }
         if (link.connected || !link.host.reachable) {
             link.host.absence.onAsked(inquiry.askedNanos);
         }
-        if (isOn && !inquiry.isOpen && (link.connected || hurries(link))) {
+        if (isOn() && !inquiry.isOpen && (link.connected || hurries(link))) {
             inquiry.isOpen = true;
             inquiry.openedNanos = inquiry.askedNanos;
             open++;
@@ -142,8 +137,8 @@ final class Inquiries {
 
     /** If it was the last one of a host that the ring still waits for, its return is not to wait for the heartbeat. */
     void onLinkLost(Link link) {
-        if (isOn && !link.host.reachable && !link.host.absence.isTold) {
-            if (isOfLayout3) {
+        if (isOn() && !link.host.reachable && !link.host.absence.isTold) {
+            if (detection.isOfLayout3()) {
                 hurry(link);
             } else {
                 // An ICMP error takes a link down a pong timeout sooner than silence does. The pings must not end
@@ -158,7 +153,7 @@ final class Inquiries {
 
     private boolean hurries(Link link) {
         long now = timers.nowNanos();
-        return isOn
+        return isOn()
                 && !link.connected
                 && (now < link.inquiry.hurriesUntilNanos
                         || (now < link.inquiry.awaitedUntilNanos && above.isAwaited(link.host.id)));
@@ -171,7 +166,7 @@ final class Inquiries {
         Inquiry inquiry = link.inquiry;
         boolean peerHurries = timers.nowNanos() - inquiry.peerAskedNanos < HURRIED_NANOS;
         inquiry.peerAskedNanos = timers.nowNanos();
-        if (isOn && peerHurries && link.enabled && !link.connected && !hurries(link)) {
+        if (isOn() && peerHurries && link.enabled && !link.connected && !hurries(link)) {
             hurry(link);
             ask(link);
         }
@@ -192,7 +187,7 @@ final class Inquiries {
 
     /** Whether a link without pongs has been asked often enough to be called silent. */
     boolean isSilent(Link link) {
-        return !isOn || !link.connected || link.inquiry.misses >= MISSES_OF_SILENCE;
+        return !isOn() || !link.connected || link.inquiry.misses >= MISSES_OF_SILENCE;
     }
 
     /**
@@ -201,7 +196,7 @@ final class Inquiries {
      * and report its old quorum for a token timeout longer.
      */
     boolean isDeaf(Link arrival) {
-        if (!detectsDeafHosts || arrival.inquiry.misses < MISSES_OF_SILENCE) {
+        if (detection.isOfLayout3() || arrival.inquiry.misses < MISSES_OF_SILENCE) {
             return false;
         }
         for (Link link : arrival.host.links) {
@@ -217,7 +212,7 @@ final class Inquiries {
 
     /** Whether pings are sent whose answers say more of a stall than of the link's latency. */
     boolean isOn() {
-        return isOn;
+        return detection.fastRecovery();
     }
 
     /** The link has answered, or is down. */
@@ -258,7 +253,7 @@ final class Inquiries {
     }
 
     private boolean isOverdue(Link link) {
-        long waited = timers.nowNanos() - link.inquiry.askedNanos;
+        long waited = timers.nowNanos() - link.inquiry.waitingSinceNanos;
         // to the nearest step
         return waited + STEP_NANOS / 2
                 >= patienceNanos(link) + (link.inquiry.misses < QUICK_MISSES ? 0 : 3 * STEP_NANOS);
@@ -271,6 +266,7 @@ final class Inquiries {
             return;
         }
         inquiry.misses++;
+        inquiry.waitingSinceNanos = timers.nowNanos();
         ping(link);
         if (!link.connected || inquiry.isBypassed) {
             return;

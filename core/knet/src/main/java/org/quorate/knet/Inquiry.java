@@ -11,6 +11,9 @@ final class Inquiry {
     /** When the last ping was sent, answered or not; long ago before the first, half the range so that differences do not wrap. */
     long askedNanos = Long.MIN_VALUE / 2;
 
+    /** When the ping was sent whose missing answer will be the next miss. */
+    long waitingSinceNanos;
+
     /** Pings in a row whose answer was waited for in vain. */
     int misses;
 

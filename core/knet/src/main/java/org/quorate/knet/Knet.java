@@ -163,10 +163,8 @@ public final class Knet {
         configureCompression(old, next);
         selection.setMode(next.linkMode());
         mtuDiscovery.setRepeating(next.detection().fastRecovery());
-        inquiries.setOfLayout3(next.detection().isOfLayout3());
-        inquiries.setOn(next.detection().fastRecovery());
+        inquiries.configure(next.detection());
         replayedSilence.configure(next.detection());
-        inquiries.setDetectsDeafHosts(!next.detection().isOfLayout3());
         leases.configure(next.detection().leaseMs());
         replayedIcmpEviction.setOn(next.detection().evictsOnIcmp());
         firewallLimitsMtu = !next.detection().fastRecovery() || next.detection().isOfLayout3();

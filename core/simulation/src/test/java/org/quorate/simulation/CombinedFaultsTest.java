@@ -3,7 +3,9 @@ package org.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ class CombinedFaultsTest {
     /** A ring of all nodes whose links are no longer young. */
     private static final class Ring implements Observer {
         final List<Verdict> verdicts = new ArrayList<>();
+        final Set<Integer> nodesWithDeadLinks = new HashSet<>();
         final SimulatedCluster cluster;
 
         Ring(ClusterPlan plan) {
@@ -44,6 +47,8 @@ class CombinedFaultsTest {
             if (event instanceof NodeEvent.QuorumChanged changed) {
                 verdicts.add(new Verdict(
                         node.cluster().nowNanos() / MS, node.nodeId(), changed.quorate(), changed.members()));
+            } else if (event instanceof NodeEvent.LinkChanged link && !link.up()) {
+                nodesWithDeadLinks.add(node.nodeId());
             }
         }
 
@@ -179,6 +184,23 @@ class CombinedFaultsTest {
                 .filteredOn(verdict -> verdict.nodeId() == 1)
                 .isNotEmpty()
                 .allMatch(Verdict::isQuorate);
+    }
+
+    /**
+     * corosync needs the ping timeout of 500 ms and at most one tick of 200 ms. On a link that stays up for longer, the node hears the other's
+     * joins, and keeps its quorum while it waits for a commit token. The drift moves the two nodes' pings through all phases.
+     */
+    @Test
+    void leaseRenewalsDoNotKeepUpTheLinkOfANodeThatCannotSend() {
+        for (int waitMs = 0; waitMs < 11_000; waitMs += 250) {
+            Ring ring = new Ring(ClusterPlan.ofNodes(2).totem("token: 1000").totem("silence_timeout: 500"));
+            ring.cluster.node(1).driftClock(-18_000);
+            ring.cluster.runFor(waitMs);
+            assertThat(ring.nodesWithDeadLinks).isEmpty();
+            ring.cut((from, _, _) -> from == 1);
+            ring.cluster.runFor(700);
+            assertThat(ring.nodesWithDeadLinks).as("cut after %d ms", waitMs).contains(1);
+        }
     }
 
     /** The cuts cover both rounds of the commit token. Five nodes have a token timeout of 4950 ms. */

@@ -146,6 +146,14 @@ final class OtherReleasesTest {
         assertThat(console.out()).contains("node 3 is gone: its machine refuses packets", "identical outputs: all");
     }
 
+    /** Layout 4, written by a simulated node of commit dea5c75d that could not send, and whose lease renewals kept its link up. */
+    @Test
+    void aRecordingOfALinkThatWentDownLateRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("dea5c75d/late-link-down.rec");
+        assertThat(Main.execute("replay", file.toString())).isZero();
+        assertThat(console.out()).contains("identical outputs: all");
+    }
+
     /** Layout 1 is layout 2 without the first byte of the first block, which says whether the file has payloads. */
     @Test
     void theFirstLayoutIsStillRead(@TempDir Path directory) throws IOException {
