@@ -23,9 +23,6 @@ class ApiTest extends InteropTest {
 
     private static final int MESSAGES = 400;
 
-    /** A lost token would show in a story as one more ring, so the timeout is longer than a busy machine stalls a node. */
-    private static final RingSettings STEADY = RingSettings.steady();
-
     @Test
     void theSameStoriesWhateverTheNodeIs() {
         List<String> real = stories(REAL);
@@ -36,7 +33,7 @@ class ApiTest extends InteropTest {
     }
 
     private static List<String> storiesInsideANode() {
-        try (Cluster cluster = Cluster.of("api-embedded", STEADY, QUORATE, REAL)) {
+        try (Cluster cluster = Cluster.of("api-embedded", RingSettings.steady(), QUORATE, REAL)) {
             cluster.node(2).start();
             Command.Outcome outcome = cluster.node(1).run(embedded(cluster, 1, "stories"));
             assertThat(outcome.exit()).as("%s", outcome).isZero();
@@ -56,7 +53,7 @@ class ApiTest extends InteropTest {
     @Test
     void oneOrderForApplicationsOnAllKinds() throws InterruptedException {
         Kind[] kinds = {REAL, QUORATE, QUORATE};
-        try (Cluster cluster = Cluster.of("api-order", STEADY, kinds)) {
+        try (Cluster cluster = Cluster.of("api-order", RingSettings.steady(), kinds)) {
             cluster.node(1).start();
             cluster.node(2).start();
             Deadline.in(CHANGE).await("clients", () -> takesClients(cluster.node(1)) && takesClients(cluster.node(2)));
@@ -128,7 +125,7 @@ class ApiTest extends InteropTest {
     }
 
     private static List<String> stories(Kind kind) {
-        try (Cluster cluster = Cluster.of("api-" + kind, STEADY, kind, REAL)) {
+        try (Cluster cluster = Cluster.of("api-" + kind, RingSettings.steady(), kind, REAL)) {
             cluster.form();
             Deadline.in(CHANGE).await("quorum", () -> cluster.node(1).isQuorate());
             Deadline.in(DISCOVERY).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
