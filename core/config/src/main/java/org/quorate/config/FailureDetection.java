@@ -44,9 +44,14 @@ public record FailureDetection(
         return replayedLayout == 3;
     }
 
+    /** Whether the node behaves as the program that wrote recordings of layout 4. */
+    public boolean isOfLayout4() {
+        return replayedLayout == 4;
+    }
+
     /** Whether every ping restarts the wait for a pong, which keeps a dead link up for longer. It never does outside of a replay. */
     public boolean everyPingRestartsWait() {
-        return replayedLayout != 0;
+        return isOfLayout3() || isOfLayout4();
     }
 
     /** Whether ICMP "port unreachable" evicts a node. It never does outside of a replay. */

@@ -12,7 +12,7 @@ public enum Behavior {
     LAYOUT_2,
     /** Recordings of layout 3: among other things, ICMP errors evict a node. */
     LAYOUT_3,
-    /** Recordings of layout 4: pings of the heartbeat and of leases delay the detection of a dead link. */
+    /** Recordings of layout 4: a node that cannot send finds that out later. */
     LAYOUT_4,
     /** Every node that is not a replay of an older recording. */
     CURRENT;

@@ -25,6 +25,9 @@ final class Inquiries {
     /** A link is not silent before so many; a node that stood still itself has not asked, and so blames nobody. */
     private static final int MISSES_OF_SILENCE = 6;
 
+    /** One miss shows that this node was not stalled itself. More could take longer than the others' token timeout, on a slow path. */
+    private static final int MISSES_OF_DEAFNESS = 1;
+
     /** Not one: a process that was stopped answers on all its links, but on one after the other. */
     private static final int MISSES_TO_BYPASS = 2;
 
@@ -106,7 +109,7 @@ final class Inquiries {
 
     /**
      * Of the heartbeat's pings and of lease renewals, too. They must not restart the wait for an earlier ping's answer: misses would be counted
-     * later, and a dead link would stay up for longer than with corosync.
+     * later, and a dead link would stay up for longer.
      */
     void onPingSent(Link link) {
         Inquiry inquiry = link.inquiry;
@@ -191,18 +194,19 @@ final class Inquiries {
     }
 
     /**
-     * Whether the host at the other end of this link has stopped hearing this node: all its links would be down by now if none of them were young.
-     * A young link has up to ten times the timeout. A node that cannot send would go on receiving joins meanwhile, wait for a commit token in vain,
-     * and report its old quorum for a token timeout longer.
+     * Whether the host at the other end of this link has stopped hearing this node: corosync would have taken all its links down by now if none of
+     * them were young. Here a link stays up for longer, because it needs six misses, and a young link has up to ten times the timeout. A node that
+     * cannot send would go on receiving joins meanwhile, wait for a commit token in vain, and report its old quorum for a token timeout longer.
      */
     boolean isDeaf(Link arrival) {
-        if (detection.isOfLayout3() || arrival.inquiry.misses < MISSES_OF_SILENCE) {
+        int misses = detection.isOfLayout4() ? MISSES_OF_SILENCE : MISSES_OF_DEAFNESS;
+        if (detection.isOfLayout3() || arrival.inquiry.misses < misses) {
             return false;
         }
         for (Link link : arrival.host.links) {
             if (link != null
                     && link.isUp()
-                    && (link.inquiry.misses < MISSES_OF_SILENCE
+                    && (link.inquiry.misses < misses
                             || timers.nowNanos() - link.lastPongNanos < link.timeoutNanos(1))) {
                 return false;
             }

@@ -1,6 +1,8 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.config.key.TotemKeys.HOLD_MS;
+import static org.quorate.config.key.TotemKeys.JOIN_MS;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,8 +15,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.TotemParameters;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
@@ -200,6 +204,23 @@ class CombinedFaultsTest {
             ring.cut((from, _, _) -> from == 1);
             ring.cluster.runFor(700);
             assertThat(ring.nodesWithDeadLinks).as("cut after %d ms", waitMs).contains(1);
+        }
+    }
+
+    /** Six tries take longer than these token timeouts leave, so the link is still up when the others' joins arrive. */
+    @ParameterizedTest(name = "token {0} ms, round trip {1} ms")
+    @CsvSource({"500, 0", "1000, 20", "1000, 50", "3650, 150"})
+    void aSlowPathDoesNotProlongTheQuorumOfANodeThatCannotSend(int tokenMs, int roundTripMs) {
+        for (int waitMs = 0; waitMs < 1200; waitMs += 50) {
+            Ring ring =
+                    new Ring(ClusterPlan.ofNodes(3).totem("token: " + tokenMs).totem("token_coefficient: 0"));
+            ring.cluster.setFaults((_, _, _) -> true, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
+            ring.settle(5000 + waitMs);
+            ring.cut((from, _, _) -> from == 1);
+            TotemParameters totem = ring.cluster.node(1).configuration().totem();
+            assertThat(ring.overlapMs(1))
+                    .as("cut after %d ms", waitMs)
+                    .isLessThanOrEqualTo(totem.get(HOLD_MS) + totem.get(JOIN_MS));
         }
     }
 
