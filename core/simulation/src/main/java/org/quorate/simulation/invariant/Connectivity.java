@@ -10,7 +10,7 @@ import org.quorate.simulation.SimulatedNode;
 final class Connectivity {
     private Connectivity() {}
 
-    /** Whether each path either is cut or delivers every datagram in order, and no node is paused or rejects datagrams. */
+    /** Whether each path either is cut or has no fault, not even a longer delay, and no node is paused or rejects datagrams. */
     static boolean isSteady(SimulatedCluster cluster) {
         for (SimulatedNode from : cluster.nodes()) {
             if (from.isPaused() || from.isRejecting()) {
