@@ -27,14 +27,12 @@ class ConfigurationChangeTest extends InteropTest {
     private static final int GET_STATUS = 5;
 
     private static final List<Integer> IDS = List.of(1, 2, 3);
-    private static final int GOOD_PORT = 5405;
-    /** A firewall drops what comes here. */
-    private static final int BLOCKED_PORT = 5999;
 
-    private static final RingSettings RING = RingSettings.quick()
-            .with("token", "1500")
-            .withInterface(0, "mcastport", Integer.toString(GOOD_PORT))
-            .withoutRecording();
+    /** Drops encrypted packets: the first byte of the payload of a clear one is knet's version. */
+    private static final String ONLY_CLEAR_PACKETS = "meta l4proto udp @th,64,8 != 1 drop";
+
+    private static final RingSettings RING =
+            RingSettings.quick().with("token", "1500").withoutRecording();
 
     @BeforeAll
     static void aMountIsPossible() {
@@ -262,9 +260,9 @@ class ConfigurationChangeTest extends InteropTest {
 
     private static void isRevertedByItself(Cluster cluster, List<PmxcfsNode> files, String before) throws IOException {
         for (ClusterNode node : cluster.nodes()) {
-            node.namespace().filterInput(List.of("udp dport " + BLOCKED_PORT + " drop"));
+            node.namespace().filterInput(List.of(ONLY_CLEAR_PACKETS));
         }
-        String breaking = shared(cluster, RING.withInterface(0, "mcastport", Integer.toString(BLOCKED_PORT)), 6);
+        String breaking = shared(cluster, RING.withCrypto("nss", "aes256", "sha256"), 6);
         change(files.getFirst(), breaking);
         for (ClusterNode node : cluster.nodes()) {
             await(node + " to lose quorum", LIMIT, files, () -> !node.isQuorate());
