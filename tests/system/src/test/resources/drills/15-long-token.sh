@@ -4,5 +4,5 @@
 # recorded: quorate
 
 harm() {
-    publish 's/^totem {/&\n  token: 30000/'
+    publish '/token/d; s/^totem {/&\n  token: 30000/'
 }
