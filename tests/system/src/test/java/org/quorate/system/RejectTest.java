@@ -14,6 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A firewall that rejects the ring's packets for 0.1, 0.3 or 1 s causes no membership change, at default timeouts. The long runs repeat each
  * case {@code -Dinterop.rejects} times, 30 by default, which takes some 5 minutes a ring.
+ *
+ * <p>corosync needs about 3 s to take a link up again, so it can lose the token meanwhile, also between two of its own nodes. A ring with corosync
+ * may therefore form again, but with all nodes. Its rejects take longer, and are repeated a sixth as often.
  */
 class RejectTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -48,7 +51,7 @@ class RejectTest extends InteropTest {
     @ParameterizedTest(name = "loaded: {0}")
     @ValueSource(booleans = {false, true})
     void inARingOfCorosync(boolean isLoaded) {
-        run(List.of(REAL, QUORATE, REAL), List.of(List.of(2), List.of(3)), isLoaded, REPEATS);
+        run(List.of(REAL, QUORATE, REAL), List.of(List.of(2), List.of(3)), isLoaded, Math.ceilDiv(REPEATS, 6));
     }
 
     private static void run(List<Kind> kinds, List<List<Integer>> targets, boolean isLoaded, int repeats) {
@@ -74,12 +77,18 @@ class RejectTest extends InteropTest {
                                     .as(
                                             "rings of %s after reject %d: %s on %s for %d ms",
                                             node, count, rule, ids, millis)
-                                    .isEmpty();
+                                    .allMatch(ring -> kinds.contains(REAL)
+                                            && ring.members().equals(ALL));
                         }
                     }
                 }
             }
-            System.out.printf("[interop] %d rejects in %s, loaded: %s, no membership change%n", count, kinds, isLoaded);
+            System.out.printf(
+                    "[interop] %d rejects in %s, loaded: %s, no eviction, %d new rings%n",
+                    count,
+                    kinds,
+                    isLoaded,
+                    Histories.after(cluster.node(1), before).size());
         }
     }
 
