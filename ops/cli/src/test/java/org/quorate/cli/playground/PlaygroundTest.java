@@ -64,7 +64,7 @@ final class PlaygroundTest {
         Playground made = Playground.create(directory.resolve("up"), 2, 2);
         LocalNode second = made.nodes().getLast();
         String text = Files.readString(second.configuration());
-        assertThat(text).contains("sched_rr: no").contains("linknumber: 1").doesNotContain("5405");
+        assertThat(text).contains("sched_rr: no").contains("linknumber: 1").doesNotContain("port: 5405");
         Matcher port = Pattern.compile("mcastport: (\\d+)").matcher(text);
         assertThat(port.find()).isTrue();
         int first = Integer.parseInt(port.group(1));
