@@ -29,7 +29,8 @@ public final class NodeCommands {
     /** {@code quorate start N}. */
     @Command(name = "start", description = "Start a stopped or killed node of the local cluster.")
     public static final class Start implements Callable<Integer> {
-        private static final Duration PATIENCE = Duration.ofSeconds(10);
+        /** The same wait as in {@code quorate up}. On a busy machine, a JVM can take more than ten seconds to start. */
+        private static final Duration PATIENCE = UpCommand.QUORUM_PATIENCE;
 
         @Mixin
         private final LocalCluster local = new LocalCluster();

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
                         + " On a terminal it goes on to show what changes; Ctrl-C leaves the nodes running."
                         + " Everything lies in one folder, which 'quorate down' removes.")
 public final class UpCommand implements Callable<Integer> {
-    private static final Duration QUORUM_PATIENCE = Duration.ofSeconds(60);
+    static final Duration QUORUM_PATIENCE = Duration.ofSeconds(60);
     private static final int DEFAULT_NODES = 3;
     private static final int LAST_LINES = 20;
 
