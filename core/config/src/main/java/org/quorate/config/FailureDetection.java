@@ -49,9 +49,9 @@ public record FailureDetection(
         return replayedLayout == 4;
     }
 
-    /** Whether every ping restarts the wait for a pong, which keeps a dead link up for longer. It never does outside of a replay. */
-    public boolean everyPingRestartsWait() {
-        return isOfLayout3() || isOfLayout4();
+    /** Whether the node behaves as the program that wrote recordings of layout 3 or 4. */
+    public boolean isOfEarlierLayout() {
+        return replayedLayout != 0;
     }
 
     /** Whether ICMP "port unreachable" evicts a node. It never does outside of a replay. */

@@ -140,6 +140,7 @@ final class Heartbeat {
                     "rx: Incoming pong packet from host: %d link: %d has higher latency than pong_timeout. Discarding",
                     link.host.id,
                     link.id);
+            inquiries.onLatePong(link);
             return;
         }
         // further pings are sent when somebody is late, and would make every link look slow

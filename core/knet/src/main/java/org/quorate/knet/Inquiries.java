@@ -23,10 +23,7 @@ final class Inquiries {
     private static final int QUICK_MISSES = 4;
 
     /** A link is not silent before so many; a node that stood still itself has not asked, and so blames nobody. */
-    private static final int MISSES_OF_SILENCE = 6;
-
-    /** One miss shows that this node was not stalled itself. More could take longer than the others' token timeout, on a slow path. */
-    private static final int MISSES_OF_DEAFNESS = 1;
+    static final int MISSES_OF_SILENCE = 6;
 
     /** Not one: a process that was stopped answers on all its links, but on one after the other. */
     private static final int MISSES_TO_BYPASS = 2;
@@ -114,7 +111,8 @@ final class Inquiries {
     void onPingSent(Link link) {
         Inquiry inquiry = link.inquiry;
         inquiry.askedNanos = timers.nowNanos();
-        if (!inquiry.isOpen || detection.everyPingRestartsWait()) {
+        inquiry.balance.onPing();
+        if (!inquiry.isOpen || detection.isOfEarlierLayout()) {
             inquiry.waitingSinceNanos = inquiry.askedNanos;
         }
         if (link.connected || !link.host.reachable) {
@@ -183,9 +181,31 @@ final class Inquiries {
                 ? roundTripNanos
                 : Math.min(roundTripNanos, inquiry.shortestNanos + inquiry.shortestNanos / 8 + NANOS_PER_MS / 10);
         close(link);
-        if (hurries(link) && link.receivedPongs > 0) {
+        boolean isSettled = countAnswer(link);
+        if (!isSettled || (hurries(link) && link.receivedPongs > 0)) {
             ask(link);
         }
+    }
+
+    /** A pong that took longer than the ping timeout. It still shows that the host hears this node. */
+    void onLatePong(Link link) {
+        boolean _ = countAnswer(link);
+    }
+
+    /** Returns whether the link's balance is settled now. */
+    private boolean countAnswer(Link link) {
+        if (isBalanced(link)) {
+            return link.inquiry.balance.onPong(timers.nowNanos());
+        }
+        link.inquiry.balance.settle(timers.nowNanos());
+        return true;
+    }
+
+    /** Whether the link's pings are repeated while this node's ring counts on the host. Otherwise one pong is enough, as with corosync. */
+    private boolean isBalanced(Link link) {
+        return isOn()
+                && !detection.isOfEarlierLayout()
+                && (link.connected || (hurries(link) && above.isAwaited(link.host.id)));
     }
 
     /** Whether a link without pongs has been asked often enough to be called silent. */
@@ -193,25 +213,14 @@ final class Inquiries {
         return !isOn() || !link.connected || link.inquiry.misses >= MISSES_OF_SILENCE;
     }
 
-    /**
-     * Whether the host at the other end of this link has stopped hearing this node: corosync would have taken all its links down by now if none of
-     * them were young. Here a link stays up for longer, because it needs six misses, and a young link has up to ten times the timeout. A node that
-     * cannot send would go on receiving joins meanwhile, wait for a commit token in vain, and report its old quorum for a token timeout longer.
-     */
+    /** See {@link Deafness#isTotal}. */
     boolean isDeaf(Link arrival) {
-        int misses = detection.isOfLayout4() ? MISSES_OF_SILENCE : MISSES_OF_DEAFNESS;
-        if (detection.isOfLayout3() || arrival.inquiry.misses < misses) {
-            return false;
-        }
-        for (Link link : arrival.host.links) {
-            if (link != null
-                    && link.isUp()
-                    && (link.inquiry.misses < misses
-                            || timers.nowNanos() - link.lastPongNanos < link.timeoutNanos(1))) {
-                return false;
-            }
-        }
-        return true;
+        return Deafness.isTotal(arrival, detection, timers.nowNanos());
+    }
+
+    /** See {@link Deafness#isPartial}. */
+    boolean isNearlyDeaf(Host host) {
+        return Deafness.isPartial(host, detection, timers.nowNanos());
     }
 
     /** Whether pings are sent whose answers say more of a stall than of the link's latency. */
@@ -270,6 +279,7 @@ final class Inquiries {
             return;
         }
         inquiry.misses++;
+        inquiry.balance.onMiss(Deafness.isTimedOut(link, timers.nowNanos()));
         inquiry.waitingSinceNanos = timers.nowNanos();
         ping(link);
         if (!link.connected || inquiry.isBypassed) {

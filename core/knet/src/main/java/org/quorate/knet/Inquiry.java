@@ -2,6 +2,8 @@ package org.quorate.knet;
 
 /** What {@link Inquiries} knows of one link: the ping whose answer it waits for, and how the link has answered so far. */
 final class Inquiry {
+    final PingBalance balance = new PingBalance();
+
     /** A ping has had no answer yet. */
     boolean isOpen;
 

@@ -10,6 +10,9 @@ public interface KnetListener {
      */
     void onMessage(int fromHost, int channel, byte[] buffer, int offset, int length);
 
+    /** A join of totem was dropped, because its sender answers too few of this node's pings. */
+    default void onDroppedJoin(int fromHost) {}
+
     /** A host has its first usable link, or has lost its last. */
     void onReachabilityChanged(int hostId, boolean reachable);
 

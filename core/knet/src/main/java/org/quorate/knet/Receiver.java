@@ -26,6 +26,8 @@ final class Receiver {
     /** Where it names its sender: 0 in a leave message (spec 20 §2.6). */
     private static final int SENDER_NODE_OFFSET = 5;
 
+    private static final int TYPE_OFFSET = 3;
+    private static final int JOIN_TYPE = 3;
     private static final int TOTEM_HEADER_BYTES = 13;
     private static final int TOTEM_CHANNEL = 0;
 
@@ -306,8 +308,19 @@ final class Receiver {
             debug("rx: Packet is not for us");
             return;
         }
+        if (isJoin(message, begin) && inquiries.isNearlyDeaf(host)) {
+            debug("rx: Source host %d answers too few pings. Discarding join.", host.id);
+            above.onDroppedJoin(host.id);
+            return;
+        }
         host.sender.markDelivered(data.seq());
         above.onMessage(host.id, data.channel(), message, begin, size);
+    }
+
+    /** Leave messages and exit notices have the type of a join, but their senders need not hear anybody. */
+    private static boolean isJoin(byte[] message, int offset) {
+        return message[offset + TYPE_OFFSET] == JOIN_TYPE
+                && Endian.LITTLE.getInt(message, offset + SENDER_NODE_OFFSET) != 0;
     }
 
     private boolean isForUs(byte[] message, int offset) {

@@ -38,7 +38,11 @@ class CombinedFaultsTest {
         final SimulatedCluster cluster;
 
         Ring(ClusterPlan plan) {
-            cluster = plan.build(1, this);
+            this(plan, 1);
+        }
+
+        Ring(ClusterPlan plan, long seed) {
+            cluster = plan.build(seed, this);
             cluster.startAll();
             assertThat(cluster.runUntilEach(
                             10, () -> Liveness.stragglers(cluster).isEmpty(), 60_000))
@@ -82,6 +86,15 @@ class CombinedFaultsTest {
             return firstMillis(verdict -> verdict.nodeId() == victim && !verdict.isQuorate())
                     - firstMillis(
                             verdict -> verdict.isQuorate() && !verdict.members().contains(victim));
+        }
+
+        /** As {@link #overlapMs}, but 0 if the victim is not evicted. */
+        long overlapIfEvictedMs(int victim) {
+            cluster.runFor(30_000);
+            boolean isEvicted = verdicts.stream()
+                    .anyMatch(
+                            verdict -> verdict.isQuorate() && !verdict.members().contains(victim));
+            return isEvicted ? overlapMs(victim) : 0;
         }
 
         private long firstMillis(Predicate<Verdict> test) {
@@ -222,6 +235,47 @@ class CombinedFaultsTest {
                     .as("cut after %d ms", waitMs)
                     .isLessThanOrEqualTo(totem.get(HOLD_MS) + totem.get(JOIN_MS));
         }
+    }
+
+    /** Pings that are repeated on a path that has just become slow raise its mean latency. */
+    @ParameterizedTest(name = "round trip {0} ms")
+    @ValueSource(ints = {800, 900})
+    void aDistantNodeThatCannotSendKeepsQuorumNoLongerThanWithCorosync(int roundTripMs) {
+        for (int waitMs = 0; waitMs < 1200; waitMs += 100) {
+            Ring ring = new Ring(ClusterPlan.ofNodes(3));
+            ring.cluster.setFaults(
+                    (from, to, _) -> from == 1 || to == 1, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
+            ring.settle(8000 + waitMs);
+            ring.cut((from, _, _) -> from == 1);
+            TotemParameters totem = ring.cluster.node(1).configuration().totem();
+            assertThat(ring.overlapMs(1))
+                    .as("cut after %d ms", waitMs)
+                    .isLessThanOrEqualTo(totem.get(HOLD_MS) + totem.get(JOIN_MS) + roundTripMs / 2);
+        }
+    }
+
+    /** Single runs differ either way, so the test compares how often the overlap is long. Both timings get the same seeds and losses. */
+    @ParameterizedTest(name = "another node leaves: {0}")
+    @ValueSource(booleans = {false, true})
+    void aNodeThatLosesMostOfWhatItSendsKeepsQuorumTooLongNoMoreOftenThanWithCorosync(boolean anotherLeaves) {
+        assertThat(longOverlapsUnderLoss("fast_recovery: yes", anotherLeaves))
+                .isLessThanOrEqualTo(longOverlapsUnderLoss("fast_recovery: no", anotherLeaves));
+    }
+
+    private static int longOverlapsUnderLoss(String timing, boolean anotherLeaves) {
+        int count = 0;
+        for (int seed = 0; seed < 60; seed++) {
+            double loss = 0.8 + seed % 4 * 0.05;
+            Ring ring = new Ring(ClusterPlan.ofNodes(anotherLeaves ? 5 : 3).totem(timing), seed);
+            ring.settle(seed * 20);
+            ring.cluster.setFaults((from, _, _) -> from == 1, faults -> faults.withLoss(loss));
+            if (anotherLeaves) {
+                ring.cluster.runFor(4000);
+                ring.cluster.node(5).shutDown();
+            }
+            count += ring.overlapIfEvictedMs(1) > 1000 ? 1 : 0;
+        }
+        return count;
     }
 
     /** The cuts cover both rounds of the commit token. Five nodes have a token timeout of 4950 ms. */

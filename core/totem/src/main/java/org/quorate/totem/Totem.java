@@ -253,6 +253,19 @@ public final class Totem implements OrderedSender {
     }
 
     /**
+     * Takes note of a join that the transport has dropped because its sender hardly hears this node. If the sender is a member, the ring is
+     * broken. This node then starts its consensus timeout together with the others, and so gives up its ring when they form theirs.
+     */
+    public void onDroppedJoin(int nodeId) {
+        if (isRunning() && ring.state == TotemState.OPERATIONAL && ring.members.contains(nodeId)) {
+            log.warning(
+                    "Node %s is forming a new ring, but answers at most half of this node's pings. Its joins are ignored.",
+                    Integer.toUnsignedString(nodeId));
+            membership.enterGather(GatherReason.JOIN_IN_OPERATIONAL);
+        }
+    }
+
+    /**
      * Leaves the ring for a ring of this node alone, from any state and without asking anybody. The node merges with the others again as
      * after a partition, so all of them see it leave and join.
      */
