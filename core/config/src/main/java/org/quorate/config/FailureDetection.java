@@ -10,7 +10,7 @@ import org.quorate.config.key.TotemKeys;
  * @param fastFailover whether the exit of this node's process is announced to the other nodes
  * @param silenceMs {@code totem.silence_timeout} as configured, in ms
  * @param leaseMs how long a quorum lease outlasts the last contact, in ms; 0 if this node grants no leases
- * @param replayedLayout 3 or 4 if the node behaves as the program that wrote recordings of that layout, else 0; only a replay sets it
+ * @param replayedLayout 3 to 5 if the node behaves as the program that wrote recordings of that layout, else 0; only a replay sets it
  */
 public record FailureDetection(
         boolean fastRecovery, boolean fastFailover, int silenceMs, int leaseMs, int replayedLayout) {
@@ -34,9 +34,9 @@ public record FailureDetection(
         return new FailureDetection(fastRecovery, fastFailover, silenceMs, 0, 3);
     }
 
-    /** The same settings as the program that wrote recordings of layout 4 understood them. */
-    public FailureDetection ofLayout4() {
-        return new FailureDetection(fastRecovery, fastFailover, silenceMs, leaseMs, 4);
+    /** The same settings as the program that wrote recordings of layout 4 or 5 understood them. */
+    public FailureDetection ofLayout(int layout) {
+        return new FailureDetection(fastRecovery, fastFailover, silenceMs, leaseMs, layout);
     }
 
     /** Whether the node behaves as the program that wrote recordings of layout 3. */
@@ -49,7 +49,17 @@ public record FailureDetection(
         return replayedLayout == 4;
     }
 
+    /** Whether the node behaves as the program that wrote recordings of layout 5. */
+    public boolean isOfLayout5() {
+        return replayedLayout == 5;
+    }
+
     /** Whether the node behaves as the program that wrote recordings of layout 3 or 4. */
+    public boolean isBeforeLayout5() {
+        return isOfLayout3() || isOfLayout4();
+    }
+
+    /** Whether the node behaves as the program that wrote recordings of layout 3, 4 or 5. */
     public boolean isOfEarlierLayout() {
         return replayedLayout != 0;
     }

@@ -14,6 +14,8 @@ public enum Behavior {
     LAYOUT_3,
     /** Recordings of layout 4: a node that cannot send finds that out later. */
     LAYOUT_4,
+    /** Recordings of layout 5: joins are dropped if their sender answers at most half of the pings. */
+    LAYOUT_5,
     /** Every node that is not a replay of an older recording. */
     CURRENT;
 
@@ -36,7 +38,8 @@ public enum Behavior {
         return switch (this) {
             case LAYOUT_2 -> FailureDetection.BY_TIMEOUTS;
             case LAYOUT_3 -> configured.ofLayout3();
-            case LAYOUT_4 -> configured.ofLayout4();
+            case LAYOUT_4 -> configured.ofLayout(4);
+            case LAYOUT_5 -> configured.ofLayout(5);
             case CURRENT -> configured;
         };
     }

@@ -79,6 +79,16 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
         return knet.dataMtu();
     }
 
+    @Override
+    public boolean tellsDeafness() {
+        return repairs && behavior == Behavior.CURRENT;
+    }
+
+    @Override
+    public boolean isDeafSince(int nodeId, long sinceNanos) {
+        return tellsDeafness() && knet.isDeafSince(nodeId, sinceNanos);
+    }
+
     // ---- the exit notice
 
     /** Counts the changes of the configuration and of the key for sending, after each of which prepared datagrams are out of date. */

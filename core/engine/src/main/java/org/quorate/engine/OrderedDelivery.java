@@ -56,6 +56,11 @@ final class OrderedDelivery implements TotemListener {
         outputs.roomAgain();
     }
 
+    @Override
+    public boolean wouldLoseMajority(int[] nodeIds) {
+        return services != null && services.wouldLoseMajority(nodeIds);
+    }
+
     private static List<Integer> boxed(int[] ids) {
         return Arrays.stream(ids).boxed().toList();
     }

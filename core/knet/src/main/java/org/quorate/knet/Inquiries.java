@@ -111,8 +111,9 @@ final class Inquiries {
     void onPingSent(Link link) {
         Inquiry inquiry = link.inquiry;
         inquiry.askedNanos = timers.nowNanos();
-        inquiry.balance.onPing();
-        if (!inquiry.isOpen || detection.isOfEarlierLayout()) {
+        inquiry.balance.onPing(inquiry.askedNanos);
+        inquiry.replayedBalance.onPing();
+        if (!inquiry.isOpen || detection.isBeforeLayout5()) {
             inquiry.waitingSinceNanos = inquiry.askedNanos;
         }
         if (link.connected || !link.host.reachable) {
@@ -181,8 +182,8 @@ final class Inquiries {
                 ? roundTripNanos
                 : Math.min(roundTripNanos, inquiry.shortestNanos + inquiry.shortestNanos / 8 + NANOS_PER_MS / 10);
         close(link);
-        boolean isSettled = countAnswer(link);
-        if (!isSettled || (hurries(link) && link.receivedPongs > 0)) {
+        boolean asksAgain = countAnswer(link);
+        if (asksAgain || (hurries(link) && link.receivedPongs > 0)) {
             ask(link);
         }
     }
@@ -192,20 +193,26 @@ final class Inquiries {
         boolean _ = countAnswer(link);
     }
 
-    /** Returns whether the link's balance is settled now. */
+    /** Returns whether the link is to be asked again at once, to settle its balance. */
     private boolean countAnswer(Link link) {
-        if (isBalanced(link)) {
-            return link.inquiry.balance.onPong(timers.nowNanos());
+        if (!isOn() || detection.isBeforeLayout5()) {
+            link.inquiry.balance.settle();
+            link.inquiry.replayedBalance.settle(timers.nowNanos());
+            return false;
         }
-        link.inquiry.balance.settle(timers.nowNanos());
-        return true;
-    }
-
-    /** Whether the link's pings are repeated while this node's ring counts on the host. Otherwise one pong is enough, as with corosync. */
-    private boolean isBalanced(Link link) {
-        return isOn()
-                && !detection.isOfEarlierLayout()
-                && (link.connected || (hurries(link) && above.isAwaited(link.host.id)));
+        if (detection.isOfLayout5()) {
+            if (link.connected || (hurries(link) && above.isAwaited(link.host.id))) {
+                return !link.inquiry.replayedBalance.onPong(timers.nowNanos());
+            }
+            link.inquiry.replayedBalance.settle(timers.nowNanos());
+            return false;
+        }
+        if (link.connected || above.isAwaited(link.host.id)) {
+            return !link.inquiry.balance.onPong() && link.connected;
+        }
+        // A host that the ring does not count on starts afresh. Further pings would make it hurry its link.
+        link.inquiry.balance.settle();
+        return false;
     }
 
     /** Whether a link without pongs has been asked often enough to be called silent. */
@@ -218,9 +225,9 @@ final class Inquiries {
         return Deafness.isTotal(arrival, detection, timers.nowNanos());
     }
 
-    /** See {@link Deafness#isPartial}. */
-    boolean isNearlyDeaf(Host host) {
-        return Deafness.isPartial(host, detection, timers.nowNanos());
+    /** See {@link ReplayedDeafness#dropsJoins}. */
+    boolean dropsJoinsOf(Host host) {
+        return ReplayedDeafness.dropsJoins(host, detection, timers.nowNanos());
     }
 
     /** Whether pings are sent whose answers say more of a stall than of the link's latency. */
@@ -279,7 +286,7 @@ final class Inquiries {
             return;
         }
         inquiry.misses++;
-        inquiry.balance.onMiss(Deafness.isTimedOut(link, timers.nowNanos()));
+        inquiry.replayedBalance.onMiss(Deafness.isTimedOut(link, timers.nowNanos()));
         inquiry.waitingSinceNanos = timers.nowNanos();
         ping(link);
         if (!link.connected || inquiry.isBypassed) {

@@ -3,6 +3,7 @@ package org.quorate.knet;
 /** What {@link Inquiries} knows of one link: the ping whose answer it waits for, and how the link has answered so far. */
 final class Inquiry {
     final PingBalance balance = new PingBalance();
+    final ReplayedPingBalance replayedBalance = new ReplayedPingBalance();
 
     /** A ping has had no answer yet. */
     boolean isOpen;

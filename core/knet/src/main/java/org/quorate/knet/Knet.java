@@ -322,6 +322,15 @@ public final class Knet {
         return host != null && host.reachable;
     }
 
+    /**
+     * Returns whether the node has answered at most one ping in six, on each link, since that time of the timers. Returns false without
+     * {@code fast_recovery}, and for a node that is not configured.
+     */
+    public boolean isDeafSince(int nodeId, long sinceNanos) {
+        Host host = hosts.find(nodeId);
+        return host != null && inquiries.isOn() && Deafness.isLasting(host, sinceNanos);
+    }
+
     /** User bytes that fit one datagram on every connected link. */
     public int dataMtu() {
         return mtuDiscovery.dataMtu();

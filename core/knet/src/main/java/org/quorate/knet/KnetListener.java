@@ -10,7 +10,7 @@ public interface KnetListener {
      */
     void onMessage(int fromHost, int channel, byte[] buffer, int offset, int length);
 
-    /** A join of totem was dropped, because its sender answers too few of this node's pings. */
+    /** A join of totem was dropped. Only the replay of a recording of layout 5 calls this. */
     default void onDroppedJoin(int fromHost) {}
 
     /** A host has its first usable link, or has lost its last. */

@@ -1,66 +1,49 @@
 package org.quorate.knet;
 
 /**
- * Tells whether most of a link's pings are answered. One pong does not show that: unanswered pings are repeated ten times as often as corosync
- * sends them, so some get through a path that loses nearly everything.
+ * Tells since when a link has answered hardly any pings. The time of the last pong does not show that: unanswered pings are repeated ten times as
+ * often as corosync sends them, so some get through a path that loses nearly everything.
  *
- * <p>Each ping adds one to a deficit, and each pong takes two away. The balance is settled by a pong that more than covers the deficit. That
- * keeps happening if more than half of the pings are answered, however long the answers take.
+ * <p>Each ping adds one to a deficit, and each pong takes six away. The balance is settled by a pong that more than covers the deficit. That keeps
+ * happening if more than one ping in six is answered, however long the answers take.
  */
 final class PingBalance {
-    private static final int PINGS_PER_PONG = 2;
+    private static final int PINGS_PER_PONG = 6;
 
     /** With this limit, eight answers in a row settle the deficit of any outage. */
-    private static final int MAX_DEFICIT = 8;
-
-    /** Five answers in a row end a silence. Each costs a round trip, during which the token timeout runs. */
-    private static final int DEFICIT_AFTER_SILENCE = 2;
+    private static final int MAX_DEFICIT = 40;
 
     private int deficit;
-    private long settledNanos;
-    private boolean hasMissed;
-    private boolean isSilent;
+    private boolean isSettled = true;
 
-    void onPing() {
+    /** When the first ping was sent after the balance was last settled. */
+    private long unsettledNanos;
+
+    void onPing(long nowNanos) {
         deficit = Math.min(MAX_DEFICIT, deficit + 1);
-    }
-
-    /**
-     * Takes note of a ping that was not answered in time.
-     *
-     * @param isTimedOut whether the link has had no pong for the ping timeout
-     */
-    void onMiss(boolean isTimedOut) {
-        hasMissed = true;
-        isSilent |= isTimedOut;
+        if (isSettled) {
+            isSettled = false;
+            unsettledNanos = nowNanos;
+        }
     }
 
     /** Returns whether this pong has settled the balance. */
-    boolean onPong(long nowNanos) {
+    boolean onPong() {
         deficit -= PINGS_PER_PONG;
-        isSilent &= deficit > DEFICIT_AFTER_SILENCE;
-        if (deficit >= 0) {
-            return false;
+        if (deficit < 0) {
+            settle();
         }
-        settle(nowNanos);
-        return true;
+        return isSettled;
     }
 
     /** Forgets the unanswered pings. */
-    void settle(long nowNanos) {
+    void settle() {
         deficit = 0;
-        settledNanos = nowNanos;
-        hasMissed = false;
-        isSilent = false;
+        isSettled = true;
     }
 
-    /** Returns whether the link has had no pong for the ping timeout, and at most stray ones since. */
-    boolean isSilent() {
-        return isSilent;
-    }
-
-    /** Returns whether the balance has not been settled for the timeout. That takes a miss, because a stalled node has asked nobody. */
-    boolean isOverdue(long nowNanos, long timeoutNanos) {
-        return hasMissed && nowNanos - settledNanos >= timeoutNanos;
+    /** Returns whether the balance has been unsettled since that time. That takes several pings, because a stalled node has asked nobody. */
+    boolean isUnsettledSince(long nanos) {
+        return deficit >= PINGS_PER_PONG && unsettledNanos <= nanos;
     }
 }

@@ -308,7 +308,7 @@ final class Receiver {
             debug("rx: Packet is not for us");
             return;
         }
-        if (isJoin(message, begin) && inquiries.isNearlyDeaf(host)) {
+        if (inquiries.dropsJoinsOf(host) && isJoin(message, begin)) {
             debug("rx: Source host %d answers too few pings. Discarding join.", host.id);
             above.onDroppedJoin(host.id);
             return;

@@ -5,50 +5,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class PingBalanceTest {
-    private static final long TIMEOUT = 1000;
-
     private final PingBalance balance = new PingBalance();
 
     private boolean answerPing(long now) {
-        balance.onPing();
-        return balance.onPong(now);
+        balance.onPing(now);
+        return balance.onPong();
     }
 
-    private void missPings(int count, boolean isTimedOut) {
+    private void missPings(int count, long now) {
         for (int i = 0; i < count; i++) {
-            balance.onPing();
-            balance.onMiss(isTimedOut);
+            balance.onPing(now);
         }
     }
 
     @Test
-    void anAnswerToTheFirstPingSettlesAtOnce() {
+    void anAnswerToOnePingInFiveSettles() {
+        missPings(4, 0);
         assertThat(answerPing(0)).isTrue();
+        assertThat(balance.isUnsettledSince(0)).isFalse();
     }
 
     @Test
-    void aStallWithoutAMissIsNotOverdue() {
-        balance.onPing();
-        assertThat(balance.isOverdue(10 * TIMEOUT, TIMEOUT)).isFalse();
-    }
-
-    @Test
-    void answersToEveryOtherPingNeverSettle() {
-        for (int now = 0; now <= TIMEOUT; now += 50) {
-            missPings(1, false);
+    void answersToOnePingInSixNeverSettle() {
+        for (int now = 100; now < 1000; now += 50) {
+            missPings(5, now);
             assertThat(answerPing(now)).isFalse();
-            assertThat(balance.isOverdue(now, TIMEOUT)).isEqualTo(now == TIMEOUT);
         }
-        assertThat(balance.isSilent()).isFalse();
+        missPings(6, 1000);
+        assertThat(balance.isUnsettledSince(100)).isTrue();
+        assertThat(balance.isUnsettledSince(99)).isFalse();
     }
 
     @Test
-    void afterAnOutageFiveAnswersEndTheSilenceAndEightSettle() {
-        missPings(100, true);
+    void aNodeThatStalledAfterOnePingBlamesNobody() {
+        missPings(1, 0);
+        assertThat(balance.isUnsettledSince(1000)).isFalse();
+    }
+
+    @Test
+    void eightAnswersSettleAnyOutage() {
+        missPings(100, 0);
         for (int answers = 1; answers <= 8; answers++) {
-            assertThat(answerPing(TIMEOUT)).isEqualTo(answers == 8);
-            assertThat(balance.isSilent()).isEqualTo(answers < 5);
-            assertThat(balance.isOverdue(TIMEOUT, TIMEOUT)).isEqualTo(answers < 8);
+            assertThat(answerPing(0)).isEqualTo(answers == 8);
         }
     }
 }

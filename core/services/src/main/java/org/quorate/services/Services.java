@@ -349,6 +349,11 @@ public final class Services implements TotemListener {
     }
 
     @Override
+    public boolean wouldLoseMajority(int[] nodeIds) {
+        return votequorumService.lease().wouldLoseMajority(nodeIds);
+    }
+
+    @Override
     public void onTokenSent() {
         if (!started) {
             return;

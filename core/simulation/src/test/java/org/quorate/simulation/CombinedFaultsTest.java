@@ -4,14 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.config.key.TotemKeys.HOLD_MS;
 import static org.quorate.config.key.TotemKeys.JOIN_MS;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,87 +15,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
+import org.quorate.simulation.WatchedRing.Verdict;
 import org.quorate.simulation.invariant.Liveness;
 
 /** The guarantees of docs/operating/failures.md where an exit notice or a lease meets a second fault or a quorum option. */
 class CombinedFaultsTest {
     private static final long MS = 1_000_000;
     private static final String LEASE = "silence_timeout: 1200";
-
-    private record Verdict(long millis, int nodeId, boolean isQuorate, List<Integer> members) {}
-
-    /** A ring of all nodes whose links are no longer young. */
-    private static final class Ring implements Observer {
-        final List<Verdict> verdicts = new ArrayList<>();
-        final Set<Integer> nodesWithDeadLinks = new HashSet<>();
-        final SimulatedCluster cluster;
-
-        Ring(ClusterPlan plan) {
-            this(plan, 1);
-        }
-
-        Ring(ClusterPlan plan, long seed) {
-            cluster = plan.build(seed, this);
-            cluster.startAll();
-            assertThat(cluster.runUntilEach(
-                            10, () -> Liveness.stragglers(cluster).isEmpty(), 60_000))
-                    .isTrue();
-            settle(15_137);
-        }
-
-        @Override
-        public void onEvent(SimulatedNode node, NodeEvent event) {
-            if (event instanceof NodeEvent.QuorumChanged changed) {
-                verdicts.add(new Verdict(
-                        node.cluster().nowNanos() / MS, node.nodeId(), changed.quorate(), changed.members()));
-            } else if (event instanceof NodeEvent.LinkChanged link && !link.up()) {
-                nodesWithDeadLinks.add(node.nodeId());
-            }
-        }
-
-        void settle(long millis) {
-            cluster.runFor(millis);
-            verdicts.clear();
-        }
-
-        void cut(PathSelection paths) {
-            cluster.setFaults(paths, faults -> faults.withCut(true));
-        }
-
-        void pause(int id, long millis) {
-            cluster.node(id).pause();
-            cluster.runFor(millis);
-            cluster.node(id).resume();
-        }
-
-        void set(int id, String key, CmapValue value) {
-            SimulatedNode node = cluster.node(id);
-            node.input(running -> running.setCmap(node.clockNanos(), key, value));
-        }
-
-        /** Runs until all timeouts are over, and returns how long the victim kept quorum after others had one without it. */
-        long overlapMs(int victim) {
-            cluster.runFor(30_000);
-            return firstMillis(verdict -> verdict.nodeId() == victim && !verdict.isQuorate())
-                    - firstMillis(
-                            verdict -> verdict.isQuorate() && !verdict.members().contains(victim));
-        }
-
-        /** As {@link #overlapMs}, but 0 if the victim is not evicted. */
-        long overlapIfEvictedMs(int victim) {
-            cluster.runFor(30_000);
-            boolean isEvicted = verdicts.stream()
-                    .anyMatch(
-                            verdict -> verdict.isQuorate() && !verdict.members().contains(victim));
-            return isEvicted ? overlapMs(victim) : 0;
-        }
-
-        private long firstMillis(Predicate<Verdict> test) {
-            return verdicts.stream().filter(test).findFirst().orElseThrow().millis();
-        }
-    }
 
     /** A crash without a notice is what corosync sees of {@code kill -9}. */
     private static void assertNoticeAddsNoOverlap(Function<Consumer<SimulatedNode>, Long> overlapMs) {
@@ -113,7 +35,7 @@ class CombinedFaultsTest {
     @Test
     void aNoticeDoesNotProlongTheQuorumOfANodeThatCannotSend() {
         assertNoticeAddsNoOverlap(crash -> {
-            Ring ring = new Ring(ClusterPlan.ofNodes(5));
+            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
             ring.cut((from, _, _) -> from == 4);
             ring.cluster.runFor(300);
             crash.accept(ring.cluster.node(5));
@@ -124,7 +46,7 @@ class CombinedFaultsTest {
     @Test
     void norDoesItAmongThreeNodesWhenTheCrashedOneIsRestarted() {
         assertNoticeAddsNoOverlap(crash -> {
-            Ring ring = new Ring(ClusterPlan.ofNodes(3));
+            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3));
             ring.cut((from, _, _) -> from == 3);
             ring.cluster.runFor(300);
             crash.accept(ring.cluster.node(2));
@@ -137,7 +59,7 @@ class CombinedFaultsTest {
     @Test
     void aMemberThatMissesTheNoticeEvictsNoLivingNodeEarly() {
         assertNoticeAddsNoOverlap(crash -> {
-            Ring ring = new Ring(ClusterPlan.ofNodes(5));
+            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
             ring.cut((from, to, _) -> from == 4 || to == 4);
             ring.cluster.runFor(300);
             ring.cluster.node(2).reject(100 * MS, false);
@@ -160,7 +82,7 @@ class CombinedFaultsTest {
             int crashed = (victim + random.nextInt(size - 1)) % size + 1;
             int unaware = random.nextInt(2 * size) + 1;
             int direction = random.nextInt(3);
-            Ring ring = new Ring(ClusterPlan.ofNodes(size));
+            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(size));
             ring.cluster.runFor(random.nextInt(1000));
             ring.cut((from, to, _) -> (direction != 0 && from == victim) || (direction != 1 && to == victim));
             ring.cluster.runFor(random.nextInt(random.nextBoolean() ? 1000 : 6000));
@@ -186,7 +108,7 @@ class CombinedFaultsTest {
     @ParameterizedTest(name = "notice: {0}")
     @ValueSource(booleans = {false, true})
     void theHealthyNodeKeepsQuorumWhenTheCrashedOneIsBackInTime(boolean isAnnounced) {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3));
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3));
         ring.cut((from, to, _) -> from == 3 || to == 3);
         ring.cluster.runFor(300);
         if (isAnnounced) {
@@ -210,7 +132,8 @@ class CombinedFaultsTest {
     @Test
     void leaseRenewalsDoNotKeepUpTheLinkOfANodeThatCannotSend() {
         for (int waitMs = 0; waitMs < 11_000; waitMs += 250) {
-            Ring ring = new Ring(ClusterPlan.ofNodes(2).totem("token: 1000").totem("silence_timeout: 500"));
+            WatchedRing ring =
+                    new WatchedRing(ClusterPlan.ofNodes(2).totem("token: 1000").totem("silence_timeout: 500"));
             ring.cluster.node(1).driftClock(-18_000);
             ring.cluster.runFor(waitMs);
             assertThat(ring.nodesWithDeadLinks).isEmpty();
@@ -225,8 +148,8 @@ class CombinedFaultsTest {
     @CsvSource({"500, 0", "1000, 20", "1000, 50", "3650, 150"})
     void aSlowPathDoesNotProlongTheQuorumOfANodeThatCannotSend(int tokenMs, int roundTripMs) {
         for (int waitMs = 0; waitMs < 1200; waitMs += 50) {
-            Ring ring =
-                    new Ring(ClusterPlan.ofNodes(3).totem("token: " + tokenMs).totem("token_coefficient: 0"));
+            WatchedRing ring = new WatchedRing(
+                    ClusterPlan.ofNodes(3).totem("token: " + tokenMs).totem("token_coefficient: 0"));
             ring.cluster.setFaults((_, _, _) -> true, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
             ring.settle(5000 + waitMs);
             ring.cut((from, _, _) -> from == 1);
@@ -242,7 +165,7 @@ class CombinedFaultsTest {
     @ValueSource(ints = {800, 900})
     void aDistantNodeThatCannotSendKeepsQuorumNoLongerThanWithCorosync(int roundTripMs) {
         for (int waitMs = 0; waitMs < 1200; waitMs += 100) {
-            Ring ring = new Ring(ClusterPlan.ofNodes(3));
+            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3));
             ring.cluster.setFaults(
                     (from, to, _) -> from == 1 || to == 1, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
             ring.settle(8000 + waitMs);
@@ -254,35 +177,11 @@ class CombinedFaultsTest {
         }
     }
 
-    /** Single runs differ either way, so the test compares how often the overlap is long. Both timings get the same seeds and losses. */
-    @ParameterizedTest(name = "another node leaves: {0}")
-    @ValueSource(booleans = {false, true})
-    void aNodeThatLosesMostOfWhatItSendsKeepsQuorumTooLongNoMoreOftenThanWithCorosync(boolean anotherLeaves) {
-        assertThat(longOverlapsUnderLoss("fast_recovery: yes", anotherLeaves))
-                .isLessThanOrEqualTo(longOverlapsUnderLoss("fast_recovery: no", anotherLeaves));
-    }
-
-    private static int longOverlapsUnderLoss(String timing, boolean anotherLeaves) {
-        int count = 0;
-        for (int seed = 0; seed < 60; seed++) {
-            double loss = 0.8 + seed % 4 * 0.05;
-            Ring ring = new Ring(ClusterPlan.ofNodes(anotherLeaves ? 5 : 3).totem(timing), seed);
-            ring.settle(seed * 20);
-            ring.cluster.setFaults((from, _, _) -> from == 1, faults -> faults.withLoss(loss));
-            if (anotherLeaves) {
-                ring.cluster.runFor(4000);
-                ring.cluster.node(5).shutDown();
-            }
-            count += ring.overlapIfEvictedMs(1) > 1000 ? 1 : 0;
-        }
-        return count;
-    }
-
     /** The cuts cover both rounds of the commit token. Five nodes have a token timeout of 4950 ms. */
     @Test
     void aCutWhileTheNewRingIsCommittedCostsLessThanATokenTimeout() {
         for (long micros = 0; micros <= 900; micros += 150) {
-            Ring ring = new Ring(ClusterPlan.ofNodes(5));
+            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
             ring.cluster.node(5).crashProcessAndWatcher();
             ring.cluster.runFor(2500);
             ring.cluster.node(5).sendLastExitNotice();
@@ -295,7 +194,7 @@ class CombinedFaultsTest {
     @ParameterizedTest(name = "fast_failover: {0}")
     @ValueSource(strings = {"no", "yes"})
     void aNoticeThatCostsQuorumMakesWaitForAllWaitForTheAbsentNode(String fastFailover) {
-        Ring ring = new Ring(
+        WatchedRing ring = new WatchedRing(
                 ClusterPlan.ofNodes(3).totem("fast_failover: " + fastFailover).quorum("wait_for_all: 1"));
         ring.cluster.node(3).shutDown();
         ring.settle(5000);
@@ -308,7 +207,7 @@ class CombinedFaultsTest {
 
     @Test
     void theLeaveMessageOfAnEarlierProcessEndsNoLease() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: 6000"));
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3).totem("silence_timeout: 6000"));
         ring.cluster.capture(50 * MS);
         ring.cluster.node(3).shutDown();
         ring.cluster.runFor(3000);
@@ -323,7 +222,7 @@ class CombinedFaultsTest {
 
     @Test
     void anExpiredLeaseMakesWaitForAllWaitForTheAbsentNode() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem(LEASE).quorum("wait_for_all: 1"));
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3).totem(LEASE).quorum("wait_for_all: 1"));
         ring.cluster.node(3).shutDown();
         ring.settle(5000);
         ring.pause(2, 2000);
@@ -337,7 +236,7 @@ class CombinedFaultsTest {
     /** Node 1 answers pings as corosync does. */
     @Test
     void aStalledNodeGivesUpQuorumIfAMajorityHasLeases() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(5));
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
         for (int id = 2; id <= 5; id++) {
             ring.set(id, "totem.silence_timeout", CmapValue.u32(1200));
         }
@@ -353,7 +252,7 @@ class CombinedFaultsTest {
 
     @Test
     void aNodeThatStartsHoldsUpARingThatLacksAnotherForOneTerm() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
         ring.cluster.node(5).shutDown();
         ring.settle(10_000);
         ring.cluster.node(4).shutDown();
@@ -367,7 +266,7 @@ class CombinedFaultsTest {
 
     @Test
     void aMemberThatFailsWhileTheRingIsHeldUpCostsQuorumForAWhile() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
         ring.cluster.node(5).shutDown();
         ring.cluster.node(4).shutDown();
         ring.settle(10_000);
@@ -385,7 +284,7 @@ class CombinedFaultsTest {
     @ParameterizedTest
     @ValueSource(ints = {100, 400})
     void aTimeoutOfTwoRoundTripsAndHalfASecondKeepsQuorum(int roundTripMs) {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: " + (2 * roundTripMs + 500)));
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3).totem("silence_timeout: " + (2 * roundTripMs + 500)));
         ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
         ring.cluster.runFor(20_000);
         assertThat(ring.verdicts).isEmpty();

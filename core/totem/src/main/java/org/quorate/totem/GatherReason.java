@@ -22,7 +22,8 @@ enum GatherReason {
     /** Quorate's own. */
     MEMBER_DEPARTED(16, "a member is gone or silent"),
     LEASE_EXPIRED(17, "the quorum lease expired"),
-    TENTATIVE_GATHER_UNDONE(18, "the gather after an exit notice was undone");
+    TENTATIVE_GATHER_UNDONE(18, "the gather after an exit notice was undone"),
+    MINORITY_TIMEOUT(19, "no majority hears this node");
 
     final int number;
     final String text;

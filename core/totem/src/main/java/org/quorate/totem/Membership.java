@@ -36,6 +36,7 @@ final class Membership {
     private final TotemTransport below;
     private final ExitNotices exitNotices;
     private final Kin kin;
+    private final MinorityTimeout minority;
 
     /** By node, the ring sequence in its join that had this node's present sets. */
     private final Map<Integer, Long> consents = new HashMap<>();
@@ -54,7 +55,9 @@ final class Membership {
             FailedMerges failedMerges,
             TotemTransport below,
             ExitNotices exitNotices,
-            Kin kin) {
+            Kin kin,
+            MinorityTimeout minority) {
+        this.minority = minority;
         this.exitNotices = exitNotices;
         this.kin = kin;
         this.below = below;
@@ -82,6 +85,7 @@ final class Membership {
             timers.stopAllButTokenLoss();
         } else {
             timers.startConsensus();
+            minority.startIfIdle();
             timers.stopTokenTimers();
         }
         ring.consensus.setOnly(ring.self);
@@ -92,6 +96,11 @@ final class Membership {
         if (reason == GatherReason.CONSENSUS_EXPIRED) {
             stats.continuousGather++;
         }
+    }
+
+    /** Takes note that the ring has been installed. */
+    void onInstalled() {
+        minority.stop();
     }
 
     /** Begins or widens a tentative gather without these members, whose processes have exited. */
@@ -166,6 +175,7 @@ final class Membership {
     /** Spec 20 §4.7, process_join, in OPERATIONAL and GATHER. */
     void processJoin(MembJoin join) {
         noteLeave(join);
+        minority.onJoin(join.systemFrom);
         if (hasMySets(join)) {
             if (!join.isLeave()) {
                 if (ring.consensus.add(join.systemFrom)) {

@@ -1,5 +1,6 @@
 package org.quorate.totem;
 
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
 import static org.quorate.config.key.TotemKeys.JOIN_MS;
 
 import org.quorate.base.log.EventCode;
@@ -15,6 +16,7 @@ final class MembershipMessages {
 
     private final RingState ring;
     private final Timers timers;
+    private final TotemTransport below;
     private final RingTimers ringTimers;
     private final Membership membership;
     private final Recovery recovery;
@@ -28,6 +30,7 @@ final class MembershipMessages {
     MembershipMessages(
             RingState ring,
             Timers timers,
+            TotemTransport below,
             RingTimers ringTimers,
             Membership membership,
             Recovery recovery,
@@ -39,6 +42,7 @@ final class MembershipMessages {
             TotemLog log) {
         this.ring = ring;
         this.timers = timers;
+        this.below = below;
         this.ringTimers = ringTimers;
         this.membership = membership;
         this.recovery = recovery;
@@ -61,7 +65,7 @@ final class MembershipMessages {
         }
         switch (ring.state) {
             case OPERATIONAL -> {
-                if (admitsOutsiders()) {
+                if (admits(sender)) {
                     membership.gatherWith(sender, GatherReason.FOREIGN_MESSAGE_IN_OPERATIONAL);
                 }
             }
@@ -83,7 +87,7 @@ final class MembershipMessages {
         }
         switch (ring.state) {
             case OPERATIONAL -> {
-                if (admitsOutsiders()) {
+                if (admits(detect.systemFrom)) {
                     membership.gatherWith(detect.systemFrom, GatherReason.MERGE_IN_OPERATIONAL);
                 }
             }
@@ -102,7 +106,7 @@ final class MembershipMessages {
      * than without one, and would start the consensus timeout sooner.
      */
     private boolean passesTentativeGather(int sender) {
-        if (ring.isTentative && admitsOutsiders() && !ring.members.contains(sender)) {
+        if (ring.isTentative && admits(sender) && !ring.members.contains(sender)) {
             membership.undoTentativeGather();
         }
         return !ring.isTentative;
@@ -207,7 +211,16 @@ final class MembershipMessages {
     }
 
     private boolean isTooEarly(MembJoin join) {
-        return !ring.members.contains(join.systemFrom) && !admitsOutsiders();
+        return !ring.members.contains(join.systemFrom) && !admits(join.systemFrom);
+    }
+
+    /**
+     * Whether this sender's traffic of another ring can make the ring gather. A node that has hardly answered a ping for a consensus timeout
+     * cannot. The merge would fail, and could interrupt the synchronization in which a minority learns that it has lost quorum.
+     */
+    private boolean admits(int sender) {
+        long sinceNanos = timers.nowNanos() - ring.parameters.get(CONSENSUS_MS) * NANOS_PER_MS;
+        return admitsOutsiders() && (ring.members.contains(sender) || !below.isDeafSince(sender, sinceNanos));
     }
 
     /**

@@ -328,6 +328,7 @@ final class Recovery {
         ring.leavers.clear();
         ring.exited.clear();
         ring.state = TotemState.OPERATIONAL;
+        membership.onInstalled();
         ring.isInstalledByAll = false;
         ring.isFormedAgainAtOnce =
                 timers.nowNanos() - ring.installedNanos < ring.parameters.get(JOIN_MS) * NANOS_PER_MS;

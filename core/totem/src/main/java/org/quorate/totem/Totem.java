@@ -53,6 +53,7 @@ public final class Totem implements OrderedSender {
     private final ExitNotices exitNotices;
     private final TokenWatch watch;
     private final FailedMerges failedMerges;
+    private final MinorityTimeout minority;
     private final Membership membership;
     private final MembershipMessages membershipMessages;
     private final Assembly assembly;
@@ -102,8 +103,20 @@ public final class Totem implements OrderedSender {
         watch = new TokenWatch(ring, timers, below, outbox, losses);
         outbox.afterToken(watch::onSent);
         failedMerges = new FailedMerges(ring, ringTimers, this.log);
+        minority = new MinorityTimeout(ring, timers, below, above, this::evictDeaf);
         membership = new Membership(
-                ring, ringTimers, outbox, random, store, stats, this.log, failedMerges, below, exitNotices, kin);
+                ring,
+                ringTimers,
+                outbox,
+                random,
+                store,
+                stats,
+                this.log,
+                failedMerges,
+                below,
+                exitNotices,
+                kin,
+                minority);
         assembly = new Assembly(above, this.log, stats);
         ordering = new Ordering(ring, this.log, pool, assembly);
         queues = new SendQueues(ring, pool, this.log);
@@ -126,6 +139,7 @@ public final class Totem implements OrderedSender {
         membershipMessages = new MembershipMessages(
                 ring,
                 timers,
+                below,
                 ringTimers,
                 membership,
                 recovery,
@@ -211,6 +225,7 @@ public final class Totem implements OrderedSender {
         }
         loopback.clear();
         ringTimers.stopAll();
+        minority.stop();
         pauses.stop();
     }
 
@@ -252,10 +267,21 @@ public final class Totem implements OrderedSender {
         }
     }
 
-    /**
-     * Takes note of a join that the transport has dropped because its sender hardly hears this node. If the sender is a member, the ring is
-     * broken. This node then starts its consensus timeout together with the others, and so gives up its ring when they form theirs.
-     */
+    private void evictDeaf(int[] nodeIds) {
+        log.warning(
+                "No ring has formed within the consensus timeout. Evicting node %s, which answered hardly any pings. Check the network for packet loss.",
+                NodeIds.join(nodeIds, " "));
+        if (ring.state == TotemState.RECOVERY) {
+            recovery.breakOff();
+        }
+        for (int nodeId : nodeIds) {
+            ring.failed.add(nodeId);
+            failedMerges.onGivenUp(nodeId);
+        }
+        membership.enterGather(GatherReason.MINORITY_TIMEOUT);
+    }
+
+    /** For the replay of recordings of layout 5 only: the transport has dropped a join, and a member's join begins a gather all the same. */
     public void onDroppedJoin(int nodeId) {
         if (isRunning() && ring.state == TotemState.OPERATIONAL && ring.members.contains(nodeId)) {
             log.warning(

@@ -23,4 +23,9 @@ public interface TotemListener {
      * at the next visit (spec 20 §5.1 step 19).
      */
     void onTokenSent();
+
+    /** Whether this node reports quorum, and these nodes alone have no majority of the votes. */
+    default boolean wouldLoseMajority(int[] nodeIds) {
+        return false;
+    }
 }

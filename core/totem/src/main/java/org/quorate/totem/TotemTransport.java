@@ -34,6 +34,16 @@ public interface TotemTransport {
         return null;
     }
 
+    /** Whether {@link #isDeafSince} can be true. */
+    default boolean tellsDeafness() {
+        return false;
+    }
+
+    /** Whether the node has heard hardly anything of this one, without a break since that time of the node's timers. */
+    default boolean isDeafSince(int nodeId, long sinceNanos) {
+        return false;
+    }
+
     /** Multicasts this machine refused to send since one left; always 0 with knet, as with the original. */
     default int continuousSendFailures() {
         return 0;

@@ -154,6 +154,14 @@ final class OtherReleasesTest {
         assertThat(console.out()).contains("identical outputs: all");
     }
 
+    /** Layout 5, written by a simulated node of commit 99ffead0 that lost 85 % of what it sent, and so ignored the others' joins. */
+    @Test
+    void aRecordingOfDroppedJoinsRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("99ffead0/dropped-joins.rec");
+        assertThat(Main.execute("replay", file.toString(), "--step")).isZero();
+        assertThat(console.out()).contains("Its joins are ignored", "identical outputs: all");
+    }
+
     /** Layout 1 is layout 2 without the first byte of the first block, which says whether the file has payloads. */
     @Test
     void theFirstLayoutIsStillRead(@TempDir Path directory) throws IOException {

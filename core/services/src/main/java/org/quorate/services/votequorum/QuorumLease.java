@@ -148,6 +148,15 @@ public final class QuorumLease {
         }
     }
 
+    /** Returns whether clients were last told of a quorate partition, and these of its members have no majority, even with the quorum device. */
+    public boolean wouldLoseMajority(int[] remaining) {
+        long remainingVotes = members.stream()
+                .filter(member -> NodeLists.contains(remaining, member.nodeId()))
+                .mapToLong(Member::votes)
+                .sum();
+        return !members.isEmpty() && !isMajority(remainingVotes + electorate.deviceVotes);
+    }
+
     private boolean isMajority(long votes) {
         return 2 * votes > expectedVotes;
     }

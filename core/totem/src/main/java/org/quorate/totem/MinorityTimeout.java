@@ -1,0 +1,84 @@
+package org.quorate.totem;
+
+import static org.quorate.config.key.TotemKeys.CONSENSUS_MS;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.quorate.base.time.Timer;
+import org.quorate.base.time.Timers;
+
+/**
+ * Ends the ring of a minority that the other nodes hardly hear (docs/operating/failures.md#links).
+ *
+ * <p>Repeated pings keep the links to these deaf nodes up, so the minority receives their joins and waits for a commit token. They evict it after
+ * one consensus timeout, but it would report its old quorum for a token timeout longer. This timeout is as long as theirs, and nothing restarts it.
+ *
+ * <p>Only a side without a majority of the votes acts on it. A majority that evicted sooner could overtake the other side.
+ */
+final class MinorityTimeout {
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    private final RingState ring;
+    private final Timers timers;
+    private final TotemTransport below;
+    private final TotemListener above;
+    private final Consumer<int[]> evict;
+    private final Timer timer;
+
+    /** The senders of the joins since the last ring was installed. */
+    private final NodeSet heard = new NodeSet();
+
+    private long startedNanos;
+
+    /** @param evict gets the nodes that the next ring is to be formed without */
+    MinorityTimeout(RingState ring, Timers timers, TotemTransport below, TotemListener above, Consumer<int[]> evict) {
+        this.ring = ring;
+        this.timers = timers;
+        this.below = below;
+        this.above = above;
+        this.evict = evict;
+        this.timer = timers.create("minority", this::onExpiry);
+    }
+
+    /** Takes note of the start of the consensus timeout. */
+    void startIfIdle() {
+        if (!timer.isArmed() && below.tellsDeafness()) {
+            startedNanos = timers.nowNanos();
+            timer.start(ring.parameters.get(CONSENSUS_MS) * NANOS_PER_MS);
+        }
+    }
+
+    void onJoin(int sender) {
+        if (ring.proc.contains(sender)) {
+            heard.add(sender);
+        }
+    }
+
+    /** Takes note that a ring has been installed, or that this node has left. */
+    void stop() {
+        timer.cancel();
+        heard.clear();
+    }
+
+    private void onExpiry() {
+        // If no deaf node has taken part, the gather is the same as with corosync, and is left to the consensus
+        // timeout.
+        boolean hasMetDeafNode =
+                hasDeafNode(heard) || (ring.state != TotemState.GATHER && hasDeafNode(ring.newMembers));
+        int[] candidates = ring.proc.minus(ring.failed);
+        int[] deaf = Arrays.stream(candidates).filter(this::isDeaf).toArray();
+        int[] rest = Arrays.stream(candidates).filter(id -> !isDeaf(id)).toArray();
+        startIfIdle();
+        if (hasMetDeafNode && deaf.length > 0 && above.wouldLoseMajority(rest)) {
+            evict.accept(deaf);
+        }
+    }
+
+    private boolean hasDeafNode(NodeSet nodes) {
+        return Arrays.stream(nodes.toArray()).anyMatch(this::isDeaf);
+    }
+
+    private boolean isDeaf(int nodeId) {
+        return nodeId != ring.self && below.isDeafSince(nodeId, startedNanos);
+    }
+}
