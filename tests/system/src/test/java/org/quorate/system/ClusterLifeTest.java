@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 class ClusterLifeTest extends LiveDrills {
     private static final String PASSWORD = "--data-urlencode 'password=" + BootedMachine.PASSWORD + "'";
 
+    private int upgrades;
+
     @Test
     @Step(from = "installed", to = "oneNode")
     @Order(1)
@@ -190,14 +192,15 @@ class ClusterLifeTest extends LiveDrills {
     private void upgrade(int... machines) {
         for (int number : machines) {
             BootedMachine writer = room.machine(number % 3 + 1);
+            // Each round has its own file. A writer that is a moment behind the removal of the last one would open it,
+            // and fail to write.
+            String file = "/etc/pve/count" + ++upgrades;
             writer.output(
-                    "systemd-run -u writer sh -ec 'for i in $(seq 9999); do echo $i >>/etc/pve/count; sleep 0.05; done'");
+                    "systemd-run -u writer sh -ec 'for i in $(seq 9999); do echo $i >>" + file + "; sleep 0.05; done'");
             room.machine(number).output("rm -rf /etc/systemd/system/corosync.service.d; dpkg -i /media/quorate.deb");
             assertOneCluster(one, two, three);
-            writer.output("systemctl is-active writer && systemctl stop writer");
-            room.machine(number)
-                    .await(
-                            "test -s /etc/pve/count && seq $(tail -n 1 /etc/pve/count) | cmp - /etc/pve/count && rm /etc/pve/count");
+            writer.output("systemctl is-active writer && systemctl stop writer || { journalctl -q -u writer; false; }");
+            room.machine(number).await("f=" + file + "; test -s $f && seq $(tail -n 1 $f) | cmp - $f");
         }
     }
 
