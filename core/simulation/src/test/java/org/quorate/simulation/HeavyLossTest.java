@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.WatchedRing.Verdict;
 
@@ -88,5 +89,21 @@ class HeavyLossTest {
                 .filteredOn(verdict -> verdict.nodeId() == 1)
                 .isNotEmpty()
                 .allMatch(Verdict::isQuorate);
+    }
+
+    /** A node that has agreed to a gather has a token timeout to take the commit token, however short the consensus timeout is. */
+    @ParameterizedTest(name = "stalls {0} µs after the gather began")
+    @ValueSource(ints = {3500, 4500, 6500, 8500})
+    void aShortConsensusTimeoutDoesNotEvictANodeThatAgreedAndStalls(long stallsAfterMicros) {
+        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(2)
+                .quorum("two_node: 1")
+                .totem("token: 10000")
+                .totem("consensus: 1000"));
+        ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withDelay(1_000_000, 0));
+        ring.set(2, "runtime.force_gather", CmapValue.string("yes"));
+        ring.cluster.runForNanos(stallsAfterMicros * 1000);
+        ring.cluster.node(1).pause();
+        ring.cluster.runFor(8000);
+        assertThat(ring.verdicts).allMatch(verdict -> verdict.members().contains(1));
     }
 }

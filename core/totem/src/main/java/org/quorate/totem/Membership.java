@@ -175,7 +175,7 @@ final class Membership {
     /** Spec 20 §4.7, process_join, in OPERATIONAL and GATHER. */
     void processJoin(MembJoin join) {
         noteLeave(join);
-        minority.onJoin(join.systemFrom);
+        minority.onHeard(join.systemFrom);
         if (hasMySets(join)) {
             if (!join.isLeave()) {
                 if (ring.consensus.add(join.systemFrom)) {
@@ -385,6 +385,9 @@ final class Membership {
         fill(token);
         exitNotices.onCommit(token);
         kin.onCommit(token);
+        for (int member : token.addr) {
+            minority.onHeard(member);
+        }
         timers.stopGatherTimers();
         ring.ringId = token.ringId;
         ring.highestRingSeq = token.ringId.seq();

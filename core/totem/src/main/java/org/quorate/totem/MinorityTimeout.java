@@ -25,8 +25,8 @@ final class MinorityTimeout {
     private final Consumer<int[]> evict;
     private final Timer timer;
 
-    /** The senders of the joins since the last ring was installed. */
-    private final NodeSet heard = new NodeSet();
+    /** The nodes that have taken part in forming the next ring while they missed pings. One that agrees and then stalls is not among them. */
+    private final NodeSet heardWhileDeaf = new NodeSet();
 
     private long startedNanos;
 
@@ -48,23 +48,22 @@ final class MinorityTimeout {
         }
     }
 
-    void onJoin(int sender) {
-        if (ring.proc.contains(sender)) {
-            heard.add(sender);
+    /** Takes note of a node's join, or of a commit token that names it. */
+    void onHeard(int nodeId) {
+        if (nodeId != ring.self && ring.proc.contains(nodeId) && below.isDeafSince(nodeId, timers.nowNanos())) {
+            heardWhileDeaf.add(nodeId);
         }
     }
 
     /** Takes note that a ring has been installed, or that this node has left. */
     void stop() {
         timer.cancel();
-        heard.clear();
+        heardWhileDeaf.clear();
     }
 
     private void onExpiry() {
-        // If no deaf node has taken part, the gather is the same as with corosync, and is left to the consensus
-        // timeout.
-        boolean hasMetDeafNode =
-                hasDeafNode(heard) || (ring.state != TotemState.GATHER && hasDeafNode(ring.newMembers));
+        // Otherwise the gather is the same as with corosync, and is left to its timeouts.
+        boolean hasMetDeafNode = Arrays.stream(heardWhileDeaf.toArray()).anyMatch(this::isDeaf);
         int[] candidates = ring.proc.minus(ring.failed);
         int[] deaf = Arrays.stream(candidates).filter(this::isDeaf).toArray();
         int[] rest = Arrays.stream(candidates).filter(id -> !isDeaf(id)).toArray();
@@ -72,10 +71,6 @@ final class MinorityTimeout {
         if (hasMetDeafNode && deaf.length > 0 && above.wouldLoseMajority(rest)) {
             evict.accept(deaf);
         }
-    }
-
-    private boolean hasDeafNode(NodeSet nodes) {
-        return Arrays.stream(nodes.toArray()).anyMatch(this::isDeaf);
     }
 
     private boolean isDeaf(int nodeId) {

@@ -148,13 +148,17 @@ public final class QuorumLease {
         }
     }
 
-    /** Returns whether clients were last told of a quorate partition, and these of its members have no majority, even with the quorum device. */
+    /**
+     * Returns whether clients were last told of a quorate partition, and these nodes have no majority, even with the quorum device. A node that
+     * has never been a member counts as one vote.
+     */
     public boolean wouldLoseMajority(int[] remaining) {
-        long remainingVotes = members.stream()
-                .filter(member -> NodeLists.contains(remaining, member.nodeId()))
-                .mapToLong(Member::votes)
-                .sum();
-        return !members.isEmpty() && !isMajority(remainingVotes + electorate.deviceVotes);
+        long votes = electorate.deviceVotes;
+        for (int nodeId : remaining) {
+            Voter voter = electorate.find(nodeId);
+            votes += voter == null ? 1 : voter.votes;
+        }
+        return !members.isEmpty() && !isMajority(votes);
     }
 
     private boolean isMajority(long votes) {
