@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** A daemon as a real process, with everything it writes in one directory. */
 final class DaemonProcess implements AutoCloseable {
-    private static final long PATIENCE_MS = 60_000;
+    /** A daemon without an AOT cache has needed over 20 s for its first answer on a busy machine. */
+    static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final Path directory;
     private final Process process;
@@ -34,7 +35,7 @@ final class DaemonProcess implements AutoCloseable {
                 "@../../packaging/jvm/daemon.args",
                 "-Xmx" + mebibytes + "m",
                 "-XX:TieredStopAtLevel=1",
-                "-Dorg.quorate.control.nodeTimeoutMs=20000",
+                "-Dorg.quorate.control.nodeTimeoutMs=" + PATIENCE.toMillis(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -77,7 +78,7 @@ final class DaemonProcess implements AutoCloseable {
     }
 
     void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
+        long end = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end || !process.isAlive()) {
                 throw new AssertionError(
@@ -109,7 +110,7 @@ final class DaemonProcess implements AutoCloseable {
     }
 
     int awaitExit() throws InterruptedException {
-        if (!process.waitFor(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+        if (!process.waitFor(PATIENCE)) {
             throw new AssertionError("the daemon does not end\n" + stderr());
         }
         return process.exitValue();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +15,6 @@ import org.quorate.daemon.control.QuorumStatus;
 
 /** Real processes on 127.0.0.1, 127.0.0.2 and 127.0.0.3. */
 final class DaemonTest {
-    private static final Duration ANSWER = Duration.ofSeconds(10);
     /** Longer than a busy machine keeps a process waiting: what the test lets happen is told by messages, not by a lost token. */
     private static final int TOKEN_MS = 10_000;
 
@@ -80,7 +78,7 @@ final class DaemonTest {
             two.awaitLine("[QUORUM] Members[3]: 1 2 3");
             three.awaitLine("[QUORUM] Members[3]: 1 2 3");
             two.awaitLine("This node is within the primary component and will provide service.");
-            try (ClusterAccess access = ControlClient.connect(two.controlSocket(), ANSWER)) {
+            try (ClusterAccess access = ControlClient.connect(two.controlSocket(), DaemonProcess.PATIENCE)) {
                 QuorumStatus status = access.quorumStatus();
                 assertThat(status.quorate()).isTrue();
                 assertThat(status.members())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ import org.quorate.engine.recording.ReplayWatcher;
 import org.quorate.host.LocalMachine;
 
 final class RecordingFilesTest {
-    private static final Duration ANSWER = Duration.ofSeconds(20);
 
     @TempDir
     Path directory = Path.of("");
@@ -94,7 +92,7 @@ final class RecordingFilesTest {
                 """);
         try (DaemonProcess daemon = DaemonProcess.start(directory, configuration, "-f", "--local-name", "n1")) {
             daemon.awaitLine("[QUORUM] Members[1]: 1");
-            try (ClusterAccess access = ControlClient.connect(daemon.controlSocket(), ANSWER)) {
+            try (ClusterAccess access = ControlClient.connect(daemon.controlSocket(), DaemonProcess.PATIENCE)) {
                 Path file = Path.of(access.record());
                 Recording recording = Recording.read(Files.readAllBytes(file));
                 assertThat(recording.reason()).isEqualTo("quorate record");

@@ -26,7 +26,6 @@ import org.quorate.daemon.control.QuorumStatus;
 
 /** What an operator does to running daemons: two real processes on 127.0.0.1 and 127.0.0.2. */
 final class RunningClusterTest {
-    private static final Duration ANSWER = Duration.ofSeconds(20);
 
     /** What is said of a machine, its links and its clients, and of the resource monitoring that there is none of here. */
     private static final Pattern NOT_OF_THE_LIFE =
@@ -104,7 +103,7 @@ final class RunningClusterTest {
                     "[SYNC  ] enter sync process")) {
                 two.awaitLine("debug   " + line);
             }
-            try (ClusterAccess access = ControlClient.connect(one.controlSocket(), ANSWER)) {
+            try (ClusterAccess access = ControlClient.connect(one.controlSocket(), DaemonProcess.PATIENCE)) {
                 changeVotes(access, one);
                 changeTheMap(access);
                 reload(access, one, two);
@@ -205,7 +204,7 @@ final class RunningClusterTest {
             }
             long pid = Long.parseLong(Files.readString(pidFile).trim());
             ProcessHandle daemon = ProcessHandle.of(pid).orElseThrow();
-            try (ClusterAccess access = ControlClient.connect(launcher.controlSocket(), ANSWER)) {
+            try (ClusterAccess access = ControlClient.connect(launcher.controlSocket(), DaemonProcess.PATIENCE)) {
                 assertThat(access.info().pid()).isEqualTo(pid);
             }
             assertThat(daemon.destroy()).isTrue();

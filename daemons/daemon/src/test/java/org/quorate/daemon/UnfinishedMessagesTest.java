@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,7 +64,7 @@ final class UnfinishedMessagesTest {
     @Test
     void announcementsCostNothingAndTooMuchDataCostsOnlyTheReceiver(@TempDir Path directory) throws Exception {
         try (DaemonProcess daemon = start(directory);
-                ClusterAccess access = ControlClient.connect(daemon.controlSocket(), Duration.ofSeconds(20));
+                ClusterAccess access = ControlClient.connect(daemon.controlSocket(), DaemonProcess.PATIENCE);
                 CpgConnection _ = access.joinGroup(GROUP, 1, listener)) {
             for (int pid = 100; pid < 110; pid++) {
                 send(daemon, join(daemon, pid), ANNOUNCED, PartialMulticast.FIRST, 1);

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -31,7 +30,6 @@ import org.quorate.daemon.control.CpgMember;
 
 /** {@code quorate record} and {@code quorate replay} with daemons that run: one node each, on addresses of the loopback device. */
 final class RecordAndReplayCommandTest {
-    private static final Duration ANSWER = Duration.ofSeconds(30);
     private static final String SAID = "what the members say";
     private static final int LONG_MESSAGE = 8_000;
 
@@ -82,14 +80,15 @@ final class RecordAndReplayCommandTest {
                 joined.countDown();
             }
         };
-        try (ClusterAccess access = ControlClient.connect(to.controlSocket(), ANSWER);
+        try (ClusterAccess access = ControlClient.connect(to.controlSocket(), RecordedDaemon.ANSWER);
                 CpgConnection group = access.joinGroup("group".getBytes(StandardCharsets.UTF_8), 7, listener)) {
-            assertThat(joined.await(ANSWER.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(joined.await(RecordedDaemon.ANSWER.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             for (int i = 0; i < count; i++) {
                 group.send(message, 0, message.length);
             }
             group.flush();
-            assertThat(delivered.await(ANSWER.toSeconds(), TimeUnit.SECONDS))
+            assertThat(delivered.await(RecordedDaemon.ANSWER.toSeconds(), TimeUnit.SECONDS))
                     .as("%d of %d are missing", delivered.getCount(), count)
                     .isTrue();
         }

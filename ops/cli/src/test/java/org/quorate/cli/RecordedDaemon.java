@@ -13,8 +13,7 @@ import org.quorate.daemon.control.ControlClient;
 
 /** A daemon as a real process, alone in its cluster, with everything it writes in one directory. */
 final class RecordedDaemon implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 60;
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    static final Duration ANSWER = Duration.ofMinutes(3);
 
     private final Path directory;
     private final Process process;
@@ -70,7 +69,7 @@ final class RecordedDaemon implements AutoCloseable {
                         "@../../packaging/jvm/daemon.args",
                         "-Xmx48m",
                         "-XX:TieredStopAtLevel=1",
-                        "-Dorg.quorate.control.nodeTimeoutMs=20000",
+                        "-Dorg.quorate.control.nodeTimeoutMs=" + ANSWER.toMillis(),
                         "--enable-native-access=ALL-UNNAMED",
                         "-cp",
                         System.getProperty("java.class.path"),
@@ -95,7 +94,7 @@ final class RecordedDaemon implements AutoCloseable {
     }
 
     private void awaitQuorum() throws IOException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long end = System.nanoTime() + ANSWER.toNanos();
         while (!isQuorate()) {
             if (System.nanoTime() > end || !process.isAlive()) {
                 close();

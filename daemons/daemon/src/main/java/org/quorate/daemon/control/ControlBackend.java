@@ -12,6 +12,19 @@ public interface ControlBackend {
      */
     boolean submit(Task task);
 
+    /**
+     * How long the node's thread may take before the client is told that it does not answer, in ms. Tests raise it, because their daemons start
+     * without an AOT cache on a busy machine.
+     */
+    default long nodeTimeoutMs() {
+        return Long.getLong("org.quorate.control.nodeTimeoutMs", 500);
+    }
+
+    /** The same for what needs other nodes. */
+    default long clusterTimeoutMs() {
+        return Math.max(10_000, nodeTimeoutMs());
+    }
+
     /** Work for the node's thread. */
     @FunctionalInterface
     interface Task {

@@ -17,15 +17,6 @@ import org.quorate.config.cmap.CmapValue;
 
 /** Carries out one request of the JSON protocol. The names of the operations are here and in docs/reference/control-protocol.md. */
 final class ControlRequest {
-    /**
-     * What the node's thread may take before the client is told that it does not answer. Tests raise it for daemons that start without
-     * an AOT cache on a busy machine.
-     */
-    static final long NODE_TIMEOUT_MS = Long.getLong("org.quorate.control.nodeTimeoutMs", 500);
-
-    /** The same for what needs other nodes. */
-    static final long CLUSTER_TIMEOUT_MS = 10_000;
-
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private final ControlBackend backend;
@@ -199,7 +190,7 @@ final class ControlRequest {
                                 ? Answer.ok(JSON.objectNode().put("file", text))
                                 : new Answer(status, text, null))),
                 answer,
-                CLUSTER_TIMEOUT_MS);
+                backend.clusterTimeoutMs());
     }
 
     private Answer blockPeers(ObjectNode request) throws InterruptedException {
@@ -221,7 +212,7 @@ final class ControlRequest {
     /** Asks the node what it can answer at once. */
     private Answer ask(NodeQuestion question) throws InterruptedException {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
-        return submit(node -> answer.complete(question.answer(node)), answer, NODE_TIMEOUT_MS);
+        return submit(node -> answer.complete(question.answer(node)), answer, backend.nodeTimeoutMs());
     }
 
     @FunctionalInterface
@@ -233,7 +224,9 @@ final class ControlRequest {
     private Answer await(BiConsumer<NodeOperations, NodeOperations.Completion> start) throws InterruptedException {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         return submit(
-                node -> start.accept(node, status -> answer.complete(Answer.of(status))), answer, CLUSTER_TIMEOUT_MS);
+                node -> start.accept(node, status -> answer.complete(Answer.of(status))),
+                answer,
+                backend.clusterTimeoutMs());
     }
 
     private Answer submit(ControlBackend.Task task, CompletableFuture<Answer> answer, long timeoutMs)

@@ -103,7 +103,7 @@ final class CpgSession {
         }
         StatusCode status;
         try {
-            status = joined.get(ControlRequest.CLUSTER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            status = joined.get(backend.clusterTimeoutMs(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             throw new Refused(StatusCode.TIMEOUT, "the ring took no message in time");
         } catch (ExecutionException impossible) {

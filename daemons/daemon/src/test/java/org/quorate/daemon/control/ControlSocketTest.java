@@ -192,6 +192,7 @@ final class ControlSocketTest {
                 Thread.currentThread().interrupt();
             }
         });
+        node.timeoutMs = 100;
         // This client never gives up, so the answer is the daemon's.
         try (ControlClient patient = ControlClient.connect(socket(), Duration.ofDays(1))) {
             assertThat(refusal(patient::quorumStatus)).isEqualTo(StatusCode.TIMEOUT);

@@ -34,6 +34,10 @@ final class FakeNode implements ControlBackend, NodeOperations, AutoCloseable {
     private boolean faultsAllowed = true;
     private boolean silentCompletions;
     volatile boolean hanging;
+
+    /** Long enough for a busy machine. */
+    volatile long timeoutMs = 60_000;
+
     volatile @Nullable String lastKill;
 
     FakeNode() {
@@ -71,6 +75,11 @@ final class FakeNode implements ControlBackend, NodeOperations, AutoCloseable {
     @Override
     public DaemonInfo info() {
         return new DaemonInfo("Quorate test", 4711, -2, "/etc/corosync/corosync.conf", faultsAllowed);
+    }
+
+    @Override
+    public long nodeTimeoutMs() {
+        return timeoutMs;
     }
 
     @Override
@@ -248,7 +257,7 @@ final class FakeNode implements ControlBackend, NodeOperations, AutoCloseable {
     private final class Endpoint implements CpgEndpoint {
         private final CpgListener listener;
         private @Nullable CpgMember member;
-        private List<Endpoint> group = List.of();
+        private List<Endpoint> group = new ArrayList<>();
 
         Endpoint(CpgListener listener) {
             this.listener = listener;
