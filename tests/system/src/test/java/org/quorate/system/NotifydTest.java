@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,21 +25,23 @@ class NotifydTest extends InteropTest {
         List<String> real = events(REAL);
         List<String> ours = events(QUORATE);
         note("corosync-notifyd: " + real);
-        // links are looked at every 1.5 s: before or after the ring changed
-        assertThat(ours.stream().filter(NotifydTest::isOfALink))
-                .containsExactlyElementsOf(
-                        real.stream().filter(NotifydTest::isOfALink).toList());
-        assertThat(ours.stream().filter(line -> !isOfALink(line)))
-                .containsExactlyElementsOf(
-                        real.stream().filter(line -> !isOfALink(line)).toList());
+        assertThat(bySource(ours)).isEqualTo(bySource(real));
         assertThat(real)
                 .anyMatch(line -> line.endsWith(" left"))
                 .anyMatch(line -> line.endsWith(" joined"))
                 .anyMatch(line -> line.endsWith("is now quorate"));
     }
 
-    private static boolean isOfALink(String line) {
-        return line.contains("] link ");
+    /** corosync-notifyd learns of quorum and of members on two connections, and polls the links, so only the order within a source is fixed. */
+    private static Map<String, List<String>> bySource(List<String> events) {
+        return events.stream().collect(Collectors.groupingBy(NotifydTest::source));
+    }
+
+    private static String source(String line) {
+        if (line.contains("] link ")) {
+            return "links";
+        }
+        return line.endsWith("is now quorate") || line.endsWith("has lost quorum") ? "quorum" : "members and clients";
     }
 
     /** What it says at node 1 while the others die and return. */
