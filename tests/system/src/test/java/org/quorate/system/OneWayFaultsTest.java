@@ -64,6 +64,9 @@ class OneWayFaultsTest extends InteropTest {
     @Tag("timed")
     void aRingWithCorosyncGoesByTheTimeouts() {
         try (Ring ring = new Ring("one-way-mixed", LEASES, QUORATE, QUORATE, REAL)) {
+            // On links that are less than about 10 s old, corosync's own node 3 can keep its quorum for a token
+            // timeout longer, also among its own kind.
+            Deadline.seconds(15).elapse();
             for (int victim : List.of(3, 1)) {
                 Outcome outcome = ring.cutOff(victim, Fault.CANNOT_SEND, Duration.ZERO);
                 note("beside corosync, node " + victim + " cannot send: " + outcome);
