@@ -258,12 +258,6 @@ final class ClusterWarnings {
                     QuorumKeys.DEVICE_MODEL,
                     "The section device has no effect without a model",
                     "Add 'model: net'");
-        } else if (values.text(QuorumKeys.DEVICE_MODEL).equals("net") && !draft.has("quorum.device.net.host")) {
-            draft.warning(
-                    WarningCode.DEVICE_WITHOUT_HOST.with(),
-                    "quorum.device.net.host",
-                    "The quorum device has no server, and will not start",
-                    "Add 'host: ADDRESS' in a section net");
         }
     }
 

@@ -9,7 +9,9 @@ import org.quorate.config.key.DeviceKeys;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.Keys;
+import org.quorate.config.key.NodeKeys;
 import org.quorate.config.key.QuorumKeys;
+import org.quorate.config.key.TotemKeys;
 
 /** Finds the values that the engine stores without complaint, and with which corosync-qdevice then does not start. */
 final class DeviceProblems {
@@ -84,12 +86,17 @@ final class DeviceProblems {
         String second = values.text(DeviceKeys.SECOND_HOST);
         if (!second.isEmpty()
                 && second.equals(values.text(DeviceKeys.HOST))
-                && values.text(DeviceKeys.SECOND_PORT).equals(values.text(DeviceKeys.PORT))) {
+                && port(DeviceKeys.SECOND_PORT).equals(port(DeviceKeys.PORT))) {
             draft.deviceError(
                     DeviceKeys.SECOND_HOST.path(),
                     "second_host is the same server as host" + CONSEQUENCE,
                     "Name another server, or remove the line");
         }
+    }
+
+    /** The device reads a port as a decimal number, so a sign or leading zeros do not make it another port. */
+    private String port(Key key) {
+        return values.text(key).replaceFirst("^\\+?0*", "");
     }
 
     private void checkModel() {
@@ -104,14 +111,36 @@ final class DeviceProblems {
                     QuorumKeys.DEVICE_MODEL.path(),
                     "The model '" + model + "' is not supported" + CONSEQUENCE,
                     "Write 'model: net', unless another program provides the quorum device");
-        } else if (draft.has(DeviceKeys.HOST.path())
-                && values.text(DeviceKeys.ALGORITHM).equals("ffsplit")
-                && values.number(QuorumKeys.DEVICE_VOTES) != 1) {
-            draft.warning(
-                    WarningCode.FFSPLIT_VOTES.with(),
+            return;
+        }
+        require(DeviceKeys.HOST, "The quorum device has no server", "Add 'host: ADDRESS' in a section net");
+        require(TotemKeys.CLUSTER_NAME, "The cluster has no name", "Add 'cluster_name: NAME' in the section totem");
+        if (values.text(DeviceKeys.ALGORITHM).equals("ffsplit")) {
+            checkFfsplitVotes();
+        }
+    }
+
+    private void require(Key key, String what, String remedy) {
+        if (draft.text(key.path()).isEmpty()) {
+            draft.deviceError(key.path(), what + CONSEQUENCE, remedy);
+        }
+    }
+
+    private void checkFfsplitVotes() {
+        if (values.number(QuorumKeys.DEVICE_VOTES) != 1) {
+            draft.deviceError(
                     QuorumKeys.DEVICE_VOTES.path(),
                     "The algorithm ffsplit needs 'votes: 1'" + CONSEQUENCE,
                     "Write 'votes: 1' in the section device");
+        }
+        for (String node : draft.nodes()) {
+            String votes = node + NodeKeys.QUORUM_VOTES.name();
+            if (draft.has(votes) && !draft.text(votes).equals("1")) {
+                draft.deviceError(
+                        votes,
+                        "The algorithm ffsplit needs nodes with one vote each" + CONSEQUENCE,
+                        "Write 'quorum_votes: 1'");
+            }
         }
     }
 }

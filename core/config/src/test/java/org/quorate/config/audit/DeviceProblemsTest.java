@@ -2,6 +2,7 @@ package org.quorate.config.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ final class DeviceProblemsTest {
             handover: maybe              | 31 | Write one of these: on, off
             tie_breaker: 0               | 31 | lowest, highest, or 1 to 4294967295
             second_host: 10.20.0.9       | 31 | Name another server
+            second_host: 10.20.0.9~second_port: 05403 | 31 | Name another server
             second_host: 10.20.0.09      | 31 | octal
             }~heuristics {~interval: 30s | 33 | a whole number of ms from 1000 to 3600000
             }~timeout: 5~net {           | 32 | a whole number of ms from 10 to 36000000
@@ -71,12 +73,28 @@ final class DeviceProblemsTest {
             host: 10.20.0.9 | host: 10.20.0.9~algoritm: lms        | Write algorithm, if that is meant
             host: 10.20.0.9 | host: 10.20.0.9~}~heuristics {~mdoe: on | Write mode, if that is meant
             model: net      | model: disk                          | Write 'model: net', unless another program provides the quorum device
-            }~votes: 1      | }                                    | Write 'votes: 1' in the section device
             """)
     void otherMistakesAreWarnings(String good, String bad, String remedy) {
         ConfigurationAudit audit = audit(withDevice("").replace(good.replace('~', '\n'), bad.replace('~', '\n')));
         assertThat(audit.hasErrors()).isFalse();
         assertThat(audit.problems()).extracting(Problem::remedy).contains(remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            }~votes: 1      | }               | quorum.device.votes
+            }~votes: 1      | }~votes: 0      | quorum.device.votes
+            host: 10.20.0.9 | port: 5403      | quorum.device.net.host
+            host: 10.20.0.9 | host:           | quorum.device.net.host
+            cluster_name:   | # cluster_name: | totem.cluster_name
+            3~quorum_votes: 1 | 3~quorum_votes: 2 | nodelist.node.2.quorum_votes
+            """)
+    void whatElseTheDeviceNeedsIsAnErrorIfItIsMissing(String good, String bad, String key) {
+        ConfigurationAudit audit = audit(withDevice("").replace(good.replace('~', '\n'), bad.replace('~', '\n')));
+        assertThat(audit.problems())
+                .filteredOn(Problem::isError)
+                .extracting(Problem::kind, Problem::key)
+                .containsExactly(tuple(Problem.Kind.DEVICE_ERROR, key));
     }
 
     /** corosync 3.1.7 starts with these values, and corosync-cmapctl shows each as a string. */
