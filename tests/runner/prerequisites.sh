@@ -18,8 +18,9 @@ missing_packages() {
     done
 }
 
+# It waits for the lock of dpkg, because a machine that has just booted often installs its updates.
 apt_install() {
-    DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"
+    DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600 install -y --no-install-recommends "$@"
 }
 
 # Installs the packages that are missing. It fails if apt does, because the tests would then skip themselves and prove nothing.

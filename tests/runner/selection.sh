@@ -32,7 +32,8 @@ leave_out() {
 # Adds the class of the source file $1 to the selection; $2 is "#method" or empty.
 select_class() {
     local module=${1%%/src/*} class=${1#*/src/test/java/}
-    selected[$module]=${selected[$module]:+${selected[$module]},}${class%.java}${2:-}
+    class=${class%.java}${2:-}
+    [[ ,${selected[$module]:-}, == *",$class,"* ]] || selected[$module]=${selected[$module]:+${selected[$module]},}$class
 }
 
 # Selects CLASS or CLASS#METHOD. A class name may begin with its package, or the end of it, if two modules have such a class.
@@ -72,6 +73,19 @@ select_readers() {
     done
 }
 
+# Selects the tests that search all modules for files of the kind of $1.
+select_scanners() {
+    local test
+    if [[ $1 == */src/main/*.java ]]; then
+        test=core/config/src/test/java/org/quorate/config/key/KeysInSourcesTest.java
+    elif [[ $1 == *.sh ]] || head -n 1 "$1" 2>/dev/null | grep -qE '^#!.*sh\b'; then
+        test=tests/system/src/test/java/org/quorate/system/ShellScriptsTest.java
+    else
+        return 0
+    fi
+    select_class "$test"
+}
+
 select_for_change() {
     local module
     module=$(cut -d / -f 1,2 <<<"$1")
@@ -90,6 +104,7 @@ select_for_change() {
     *) select_modules "${modules[@]}" ;;
     esac
     select_readers "$1"
+    select_scanners "$1"
 }
 
 # Selects what the changes since the commit $1 can affect, committed or not. The architecture tests read all files, and always run.
