@@ -10,7 +10,7 @@ import org.quorate.config.key.TotemKeys;
  * @param fastFailover whether the exit of this node's process is announced to the other nodes
  * @param silenceMs {@code totem.silence_timeout} as configured, in ms
  * @param leaseMs how long a quorum lease outlasts the last contact, in ms; 0 if this node grants no leases
- * @param replayedLayout 3 to 5 if the node behaves as the program that wrote recordings of that layout, else 0; only a replay sets it
+ * @param replayedLayout 3 to 6 if the node behaves as the program that wrote recordings of that layout, else 0; only a replay sets it
  */
 public record FailureDetection(
         boolean fastRecovery, boolean fastFailover, int silenceMs, int leaseMs, int replayedLayout) {
@@ -34,7 +34,7 @@ public record FailureDetection(
         return new FailureDetection(fastRecovery, fastFailover, silenceMs, 0, 3);
     }
 
-    /** The same settings as the program that wrote recordings of layout 4 or 5 understood them. */
+    /** The same settings as the program that wrote recordings of layout 4, 5 or 6 understood them. */
     public FailureDetection ofLayout(int layout) {
         return new FailureDetection(fastRecovery, fastFailover, silenceMs, leaseMs, layout);
     }
@@ -60,6 +60,11 @@ public record FailureDetection(
     }
 
     /** Whether the node behaves as the program that wrote recordings of layout 3, 4 or 5. */
+    public boolean isBeforeLayout6() {
+        return isBeforeLayout5() || isOfLayout5();
+    }
+
+    /** Whether the node behaves as the program that wrote recordings of any earlier layout from 3 on. */
     public boolean isOfEarlierLayout() {
         return replayedLayout != 0;
     }

@@ -16,6 +16,8 @@ public enum Behavior {
     LAYOUT_4,
     /** Recordings of layout 5: joins are dropped if their sender answers at most half of the pings. */
     LAYOUT_5,
+    /** Recordings of layout 6: pings announce a start only until the first message is sent to any host. */
+    LAYOUT_6,
     /** Every node that is not a replay of an older recording. */
     CURRENT;
 
@@ -24,6 +26,11 @@ public enum Behavior {
     /** Whether this program announces the exit of its process. */
     boolean hasExitNotices() {
         return this != LAYOUT_2 && this != LAYOUT_3;
+    }
+
+    /** Whether this program lets Totem ask since when a node is deaf. */
+    boolean tellsDeafness() {
+        return this == LAYOUT_6 || this == CURRENT;
     }
 
     /** The configured parameters with this program's defaults; {@code cmap} tells which keys are set. */
@@ -40,6 +47,7 @@ public enum Behavior {
             case LAYOUT_3 -> configured.ofLayout3();
             case LAYOUT_4 -> configured.ofLayout(4);
             case LAYOUT_5 -> configured.ofLayout(5);
+            case LAYOUT_6 -> configured.ofLayout(6);
             case CURRENT -> configured;
         };
     }

@@ -81,7 +81,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
 
     @Override
     public boolean tellsDeafness() {
-        return repairs && behavior == Behavior.CURRENT;
+        return repairs && behavior.tellsDeafness();
     }
 
     @Override

@@ -16,7 +16,7 @@ final class Deafness {
         if (!detection.fastRecovery()) {
             return false;
         }
-        if (detection.isOfEarlierLayout()) {
+        if (detection.isBeforeLayout6()) {
             return ReplayedDeafness.isTotal(arrival, detection, nowNanos);
         }
         return arrival.inquiry.misses > 0 && holdsOnAllLinks(arrival.host, link -> isTimedOut(link, nowNanos));

@@ -57,18 +57,18 @@ final class Heartbeat {
     }
 
     /** Every 200 ms. */
-    void onTick(int lastSeq) {
+    void onTick() {
         ticks = (ticks + 1) % Protocol.TICKS_PER_BACKOFF_STEP;
         for (Host host : hosts.all()) {
             for (Link link : host.links) {
                 if (link != null && link.enabled && !link.loopback) {
-                    tick(link, lastSeq);
+                    tick(link);
                 }
             }
         }
     }
 
-    private void tick(Link link, int lastSeq) {
+    private void tick(Link link) {
         if (ticks == 0) {
             link.backoff = Math.max(1, link.backoff - 1);
             link.adjustTimeout();
@@ -84,7 +84,7 @@ final class Heartbeat {
             }
             link.pingSent = true;
             link.lastPingNanos = now;
-            link.lastPingBytes = control.ping(link, now, lastSeq, true);
+            link.lastPingBytes = control.ping(link, now, inquiries.announcedSeq(link.host), true);
             inquiries.onPingSent(link);
         }
         if (!link.connected) {
@@ -130,6 +130,7 @@ final class Heartbeat {
     /** A pong came in; the checks keep the original's order (spec 10 §8.3). */
     void onPong(Link link, PingPacket pong) {
         long now = timers.nowNanos();
+        link.host.hasAnswered = true;
         link.pongSeen = true;
         link.lastPongNanos = now;
         long roundTripNanos = now - pong.timestampNanos();

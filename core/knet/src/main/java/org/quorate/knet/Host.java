@@ -28,6 +28,9 @@ final class Host {
     /** Links were added, removed or given another priority, so that the best one must be chosen again. */
     boolean linksChanged;
 
+    /** Whether the host has answered a ping of this process. */
+    boolean hasAnswered;
+
     boolean reachable;
     boolean reportedReachable;
     final boolean[] reportedUp = new boolean[LinkParameters.MAX_LINKS];

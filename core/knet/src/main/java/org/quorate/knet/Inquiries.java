@@ -77,6 +77,15 @@ final class Inquiries {
         lastSeq = source;
     }
 
+    /**
+     * Returns the number for a timed ping. A 0 tells the host that this node has started, and that the numbers of its messages begin again (spec 10
+     * §6.4). The original sends 0 for several ping intervals, until its first link is up. A hurried link can be up before another host has got a
+     * single ping, and that host would drop up to 4096 messages as duplicates. So each host gets 0 until it answers; no message is sent to it before.
+     */
+    int announcedSeq(Host host) {
+        return isOn() && !host.hasAnswered && !detection.isOfEarlierLayout() ? 0 : lastSeq.getAsInt();
+    }
+
     /** How long an answer on this link may take. */
     static long patienceNanos(Link link) {
         return STEP_NANOS + 2 * Math.max(0, link.inquiry.shortestNanos);
@@ -100,7 +109,7 @@ final class Inquiries {
     }
 
     void ping(Link link) {
-        link.lastPingBytes = control.ping(link, timers.nowNanos(), lastSeq.getAsInt(), true);
+        link.lastPingBytes = control.ping(link, timers.nowNanos(), announcedSeq(link.host), true);
         onPingSent(link);
     }
 

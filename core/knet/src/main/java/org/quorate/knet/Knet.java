@@ -411,7 +411,7 @@ public final class Knet {
 
     private void onTick() {
         tick.start(Protocol.TICK_NANOS);
-        heartbeat.onTick(transmitter.lastSeq());
+        heartbeat.onTick();
         mtuDiscovery.onTick();
         replayedSilence.onTick();
         leases.onTick();

@@ -72,6 +72,12 @@ class RandomFaultsTest {
                 .isEmpty();
     }
 
+    /** Node 2 restarted, and its link to node 1 came up before it had sent any ping to node 3, which then dropped its messages as duplicates. */
+    @Test
+    void aRestartIsNoticedAlthoughAnotherLinkComesUpFirst() throws InterruptedException {
+        assertThat(SeedSearch.ofSeeds(8718, 1, Length.DEVICE, 1).failures()).isEmpty();
+    }
+
     /** In two of these runs a restarted node does not count the QDevice yet; in the other a node waits for a commit token after the hold time. */
     @Test
     void runsAtTheEdgeOfTheSplitBrainBoundsPass() throws InterruptedException {

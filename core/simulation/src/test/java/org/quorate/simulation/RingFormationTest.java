@@ -1,6 +1,7 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RingId;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.QuorumView;
+import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioRun;
 
 class RingFormationTest {
     private static boolean isQuorateRingOf(SimulatedCluster cluster, int... nodeIds) {
@@ -92,6 +95,23 @@ class RingFormationTest {
         cluster.heal();
         assertThat(cluster.runUntil(() -> isQuorateRingOf(cluster, 1, 2, 3, 4, 5), 20_000))
                 .isTrue();
+    }
+
+    /** The link stays up at node 3, so only a ping can tell it that the numbers of node 2's messages begin again. */
+    @Test
+    void aQuicklyRestartedNodeIsHeardByAPeerThatMissedItsFirstPings() {
+        String script = """
+                nodes 3
+                traffic none
+                duration 60s
+                at 40s kill 2
+                at 40s cut from 2 to 3
+                at 40100ms start 2
+                at 40800ms heal
+                at 48s check together 1,2,3
+                """;
+
+        assertThatNoException().isThrownBy(() -> new ScenarioRun(ScenarioParser.parse(script)).run());
     }
 
     @Test

@@ -162,6 +162,14 @@ final class OtherReleasesTest {
         assertThat(console.out()).contains("Its joins are ignored", "identical outputs: all");
     }
 
+    /** Layout 6, written by a simulated node of commit a8f54a5c whose pings to a dead node carried the number of its last message. */
+    @Test
+    void aRecordingOfUnansweredPingsRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("a8f54a5c/unanswered-pings.rec");
+        assertThat(Main.execute("replay", file.toString())).isZero();
+        assertThat(console.out()).contains("identical outputs: all");
+    }
+
     /** Layout 1 is layout 2 without the first byte of the first block, which says whether the file has payloads. */
     @Test
     void theFirstLayoutIsStillRead(@TempDir Path directory) throws IOException {

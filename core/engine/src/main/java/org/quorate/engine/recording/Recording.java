@@ -12,11 +12,11 @@ import org.quorate.engine.Behavior;
 /**
  * What a flight recorder held at one moment. In a file: a magic line, then blocks of a type, a length, a checksum and bytes; first
  * the origin, then segments, then the end, without which the file is cut off. Layout 1 was as 2 is, without the byte in front of
- * the origin that says whether payloads are in it. Layouts 3 to 6 are as 2, too, but their nodes have another {@link Behavior}.
+ * the origin that says whether payloads are in it. Layouts 3 to 7 are as 2, too, but their nodes have another {@link Behavior}.
  */
 public final class Recording {
     /** First bytes of every file, the version of its layout in them. */
-    private static final byte[] MAGIC = "quorate recording 6\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "quorate recording 7\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final int VERSION_AT = MAGIC.length - 2;
     private static final char FIRST_LAYOUT = '1';
@@ -24,6 +24,7 @@ public final class Recording {
     private static final char ICMP_LAYOUT = '3';
     private static final char FIRST_LEASE_LAYOUT = '4';
     private static final char DROPPED_JOINS_LAYOUT = '5';
+    private static final char MINORITY_TIMEOUT_LAYOUT = '6';
     private static final int PAYLOADS = 1;
 
     private static final int ORIGIN = 1;
@@ -142,6 +143,7 @@ public final class Recording {
             case LAYOUT_3 -> ICMP_LAYOUT;
             case LAYOUT_4 -> FIRST_LEASE_LAYOUT;
             case LAYOUT_5 -> DROPPED_JOINS_LAYOUT;
+            case LAYOUT_6 -> MINORITY_TIMEOUT_LAYOUT;
             case CURRENT -> MAGIC[VERSION_AT];
         };
         out.write(magic);
@@ -226,6 +228,7 @@ public final class Recording {
             case ICMP_LAYOUT -> Behavior.LAYOUT_3;
             case FIRST_LEASE_LAYOUT -> Behavior.LAYOUT_4;
             case DROPPED_JOINS_LAYOUT -> Behavior.LAYOUT_5;
+            case MINORITY_TIMEOUT_LAYOUT -> Behavior.LAYOUT_6;
             default -> Behavior.CURRENT;
         };
     }
@@ -242,7 +245,7 @@ public final class Recording {
         boolean known = layout >= FIRST_LAYOUT && layout <= (char) MAGIC[VERSION_AT];
         if (!known || file[VERSION_AT + 1] != '\n') {
             throw new DamagedRecordingException("this is a recording of layout " + layout
-                    + ", and this program reads layouts 1 to 6: use the program that wrote it");
+                    + ", and this program reads layouts 1 to 7: use the program that wrote it");
         }
         return layout;
     }

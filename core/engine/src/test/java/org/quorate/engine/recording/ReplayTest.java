@@ -503,8 +503,8 @@ final class ReplayTest {
                         Recording.read("totem {\n version: 2\n}\n more and more".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
                 .hasMessage("this is not a recording of quorate");
-        assertThatThrownBy(() -> Recording.read("quorate recording 7\n...".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> Recording.read("quorate recording 8\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessageContaining("layout 7, and this program reads layouts 1 to 6");
+                .hasMessageContaining("layout 8, and this program reads layouts 1 to 7");
     }
 }
