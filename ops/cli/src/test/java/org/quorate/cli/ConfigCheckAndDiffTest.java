@@ -25,17 +25,19 @@ final class ConfigCheckAndDiffTest {
                 .collect(Collectors.joining());
         return Files.writeString(
                         path,
-                        more.replace('~', '\n') + "\ntotem {\nversion: 2\nsecauth: on\n}\nnodelist {\n" + nodes + "}\n")
+                        more.replace('~', '\n')
+                                + "\ntotem {\nversion: 2\ncluster_name: demo\nsecauth: on\n}\nnodelist {\n" + nodes
+                                + "}\n")
                 .toString();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             quorum {~provider: votequorum~}                                                   | 2
-            quorum {~provider: corosync_votequorum~last_man_standing: 1~device {~model: net~}~} | 3
-            quorum {~provider: corosync_votequorum~expected_votes: 5~device {~model: net~}~}  | 3
+            quorum {~provider: corosync_votequorum~last_man_standing: 1~device {~model: net~net {~host: 127.0.0.9~algorithm: lms~}~}~} | 3
+            quorum {~provider: corosync_votequorum~expected_votes: 5~device {~model: net~net {~host: 127.0.0.9~algorithm: lms~}~}~}  | 3
             quorum {~provider: corosync_votequorum~auto_tie_breaker: 1~last_man_standing: 1~} | 3
-            quorum {~provider: corosync_votequorum~two_node: 1~allow_unsafe_two_node: yes~device {~model: net~}~} | 3
+            quorum {~provider: corosync_votequorum~two_node: 1~allow_unsafe_two_node: yes~device {~model: net~net {~host: 127.0.0.9~algorithm: lms~}~}~} | 3
             totem {~interface {~knet_transport: sctp~}~}                                      | 3
             system {~sched_rr: no~priority: high~}                                            | 3
             """)
