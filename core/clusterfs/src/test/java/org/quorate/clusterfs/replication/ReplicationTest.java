@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -546,25 +547,42 @@ class ReplicationTest {
         runAndHeal(seed, false);
     }
 
-    /** Where a ring delivers nothing that its members do not all have, what was acknowledged stays. */
+    /**
+     * Where a ring delivers nothing that its members do not all have, what was acknowledged stays. These nodes have no commit log, so the one
+     * exception of pmxcfs applies (docs/operating/guarantees.md#mixed-clusters).
+     */
     @Property(tries = 500)
     void nothingAcknowledgedIsLost(@ForAll long seed) throws Exception {
+        Outcome outcome = runAndHeal(seed, ALIKE);
+        assertThat(outcome.lost()).isSubsetOf(outcome.overtaken());
+    }
+
+    /** Node 3 leads an exchange, applies two queued changes, and is cut off before node 1 has its tree. The others then write only one file. */
+    @Test
+    void withoutACommitLogALeaderThatWasCutOffCanOvertakeTheMajority() throws Exception {
+        Outcome outcome = runAndHeal(10_121_775, ALIKE);
+        assertThat(outcome.lost()).containsExactly("f7");
+        assertThat(outcome.overtaken()).containsExactly("f7");
+    }
+
+    /**
+     * The acknowledged files of a run that are of interest.
+     *
+     * @param lost those that are missing in the end
+     * @param overtaken those that were written while a former leader was away with a tree of at least as many changes
+     */
+    private record Outcome(Set<String> lost, Set<String> overtaken) {}
+
+    private static boolean isOvertaken(VirtualGroup group, VirtualGroup.Node writer, String name) {
+        return group.nodes.values().stream()
+                .anyMatch(other -> other.hasAppliedDuringExchange
+                        && other.tree.find(TreePath.of(name)) == null
+                        && other.tree.root().version() >= writer.tree.root().version());
+    }
+
+    private static Outcome runAndHeal(long seed, boolean alike) throws Exception {
         Map<String, Result> results = new HashMap<>();
-        VirtualGroup group = runAndHeal(seed, ALIKE, results);
-        results.forEach((name, result) -> {
-            if (result.isOk()) {
-                assertThat(group.node(1).tree.find(TreePath.of(name)))
-                        .as("acknowledged %s", name)
-                        .isNotNull();
-            }
-        });
-    }
-
-    private static void runAndHeal(long seed, boolean alike) throws Exception {
-        runAndHeal(seed, alike, new HashMap<>());
-    }
-
-    private static VirtualGroup runAndHeal(long seed, boolean alike, Map<String, Result> results) throws Exception {
+        Set<String> overtaken = new HashSet<>();
         Random random = new Random(seed);
         int count = 3 + random.nextInt(3);
         VirtualGroup group = new VirtualGroup(count, seed, Settings.DEFAULT);
@@ -575,7 +593,13 @@ class ReplicationTest {
                 case 1 -> group.tick();
                 case 2, 3, 4, 5 -> {
                     String name = "f" + files++;
-                    group.node(1 + random.nextInt(count)).call(create(name), result -> results.put(name, result));
+                    VirtualGroup.Node writer = group.node(1 + random.nextInt(count));
+                    writer.call(create(name), result -> {
+                        results.put(name, result);
+                        if (result.isOk() && isOvertaken(group, writer, name)) {
+                            overtaken.add(name);
+                        }
+                    });
                 }
                 default -> group.step();
             }
@@ -598,7 +622,13 @@ class ReplicationTest {
                             .entries())
                     .isEqualTo(node.tree.entries());
         }
-        return group;
+        Set<String> lost = new HashSet<>();
+        results.forEach((name, result) -> {
+            if (result.isOk() && group.node(1).tree.find(TreePath.of(name)) == null) {
+                lost.add(name);
+            }
+        });
+        return new Outcome(lost, overtaken);
     }
 
     private static Map<Integer, Integer> parts(int count, int number, Random random) {

@@ -42,6 +42,10 @@ final class VirtualGroup {
         final List<String> lines = new ArrayList<>();
         final List<ReplicationEvent> events = new ArrayList<>();
         boolean silent;
+
+        /** Whether it has applied a change while another member still waited for the exchange to end, as the leader of pmxcfs does. */
+        boolean hasAppliedDuringExchange;
+
         private boolean wantsToJoin;
         private boolean wantsToLeave;
 
@@ -79,8 +83,10 @@ final class VirtualGroup {
                     return true;
                 }
             };
-            replication = new Replication(
-                    Group.DCDB, id, new TreeReplication(tree, quorum(), reload -> {}, log), connection, log, settings);
+            TreeReplication files = new TreeReplication(tree, quorum(), reload -> {}, log);
+            files.tellDeliveries((sender, operation) -> hasAppliedDuringExchange |= ring(id).members.stream()
+                    .anyMatch(member -> node(member).replication.mode() != Mode.SYNCED));
+            replication = new Replication(Group.DCDB, id, files, connection, log, settings);
         }
 
         private Quorum quorum() {
