@@ -213,7 +213,16 @@ final class ControlCpgClient implements CpgClient {
         void run() throws ClusterAccessException, InterruptedException;
     }
 
+    /** Only one thread may use the connection, and a sender can still be busy with it when its last message has been delivered. */
+    private void awaitSender() {
+        Thread previous = sender;
+        if (previous != null) {
+            Deadline.seconds(60).await("the previous sender of " + node + " to end", () -> !previous.isAlive());
+        }
+    }
+
     private void startSender(Sending work) {
+        awaitSender();
         sent = 0;
         sending = true;
         sender = Thread.ofPlatform().daemon().start(() -> {
@@ -221,7 +230,8 @@ final class ControlCpgClient implements CpgClient {
                 work.run();
             } catch (ClusterAccessException | InterruptedException e) {
                 synchronized (lock) {
-                    if (!closed) {
+                    // The daemon's reason for ending the connection says more than the write that fails after it.
+                    if (!closed && failure == null) {
                         failure = e;
                     }
                 }
@@ -283,6 +293,7 @@ final class ControlCpgClient implements CpgClient {
 
     @Override
     public RoundTrip ping(long pings, int size) {
+        awaitSender();
         long[] times = new long[(int) pings];
         Deadline limit = Deadline.in(Duration.ofSeconds(60));
         synchronized (lock) {
