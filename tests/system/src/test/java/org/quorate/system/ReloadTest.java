@@ -135,7 +135,7 @@ class ReloadTest extends InteropTest {
     private static List<Integer> cryptoPhases(ClusterNode node) {
         return node.log()
                 .linesWith(PHASE)
-                .map(text -> Character.getNumericValue(text.charAt(text.indexOf(PHASE) + PHASE.length())))
+                .map(text -> Character.digit(text.charAt(text.indexOf(PHASE) + PHASE.length()), 10))
                 .toList();
     }
 
