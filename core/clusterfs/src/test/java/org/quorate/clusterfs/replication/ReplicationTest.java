@@ -569,15 +569,17 @@ class ReplicationTest {
      * The acknowledged files of a run that are of interest.
      *
      * @param lost those that are missing in the end
-     * @param overtaken those that were written while a former leader was away with a tree of at least as many changes
+     * @param overtaken those that were written while a tree of at least as many changes was away, with a change that a leader applied early
      */
     private record Outcome(Set<String> lost, Set<String> overtaken) {}
 
     private static boolean isOvertaken(VirtualGroup group, VirtualGroup.Node writer, String name) {
         return group.nodes.values().stream()
-                .anyMatch(other -> other.hasAppliedDuringExchange
-                        && other.tree.find(TreePath.of(name)) == null
-                        && other.tree.root().version() >= writer.tree.root().version());
+                .map(other -> other.tree)
+                .filter(tree -> tree.find(TreePath.of(name)) == null
+                        && tree.root().version() >= writer.tree.root().version())
+                .anyMatch(tree -> group.appliedEarly.stream()
+                        .anyMatch(path -> tree.find(path) != null && writer.tree.find(path) == null));
     }
 
     private static Outcome runAndHeal(long seed, boolean alike) throws Exception {

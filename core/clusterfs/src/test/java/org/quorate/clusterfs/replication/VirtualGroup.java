@@ -15,7 +15,9 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.log.ReplicationEvent;
+import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.Group;
+import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.OperationBody;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.tree.Admission;
@@ -25,6 +27,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreePath;
 
 /**
  * Nodes in a group with the promises of corosync's CPG: one order of messages and changes for all who stay together; what was sent
@@ -43,8 +46,8 @@ final class VirtualGroup {
         final List<ReplicationEvent> events = new ArrayList<>();
         boolean silent;
 
-        /** Whether it has applied a change while another member still waited for the exchange to end, as the leader of pmxcfs does. */
-        boolean hasAppliedDuringExchange;
+        /** Whether it leads an exchange and has sent its tree, which the group has not delivered yet. */
+        private boolean isSendingTree;
 
         private boolean wantsToJoin;
         private boolean wantsToLeave;
@@ -77,6 +80,7 @@ final class VirtualGroup {
 
                 @Override
                 public boolean multicast(byte[] message) {
+                    isSendingTree |= endsExchange(message);
                     if (!silent) {
                         ring(id).pending.add(new Sent(id, message));
                     }
@@ -84,9 +88,22 @@ final class VirtualGroup {
                 }
             };
             TreeReplication files = new TreeReplication(tree, quorum(), reload -> {}, log);
-            files.tellDeliveries((sender, operation) -> hasAppliedDuringExchange |= ring(id).members.stream()
-                    .anyMatch(member -> node(member).replication.mode() != Mode.SYNCED));
+            files.tellDeliveries((sender, operation) -> {
+                if (isSendingTree) {
+                    appliedEarly.add(operation.path());
+                }
+            });
             replication = new Replication(Group.DCDB, id, files, connection, log, settings);
+        }
+
+        private void deliver(Sent sent) {
+            isSendingTree &= !endsExchange(sent.message());
+            replication.deliver(sent.sender(), sent.message(), now());
+        }
+
+        private void configurationChanged(List<ProcessId> members, boolean joined) {
+            isSendingTree = false;
+            replication.configurationChanged(members, joined, now());
         }
 
         private Quorum quorum() {
@@ -136,6 +153,10 @@ final class VirtualGroup {
     }
 
     final Map<ProcessId, Node> nodes = new LinkedHashMap<>();
+
+    /** The paths that the leader of an exchange has changed before the other members had its tree, as the leader of pmxcfs does. */
+    final Set<TreePath> appliedEarly = new HashSet<>();
+
     private final Random random;
     private List<Ring> rings = new ArrayList<>();
     private long seconds = 1_700_000_000L;
@@ -163,6 +184,11 @@ final class VirtualGroup {
 
     private Node node(ProcessId id) {
         return present(nodes, id);
+    }
+
+    private static boolean endsExchange(byte[] message) {
+        return Message.decode(message) instanceof Decoded.Value<Message>(Message.Exchange exchange)
+                && exchange.type() == Message.UPDATE_COMPLETE;
     }
 
     private static <K, V> V present(Map<K, V> map, K key) {
@@ -200,7 +226,7 @@ final class VirtualGroup {
 
     private void deliver(Ring ring, Sent sent) {
         for (ProcessId member : List.copyOf(ring.members)) {
-            node(member).replication.deliver(sent.sender(), sent.message(), now());
+            node(member).deliver(sent);
         }
     }
 
@@ -209,8 +235,7 @@ final class VirtualGroup {
             node.wantsToLeave = false;
             List<ProcessId> told = List.copyOf(ring.members);
             if (ring.members.remove(node.id)) {
-                told.forEach(member ->
-                        node(member).replication.configurationChanged(List.copyOf(ring.members), false, now()));
+                told.forEach(member -> node(member).configurationChanged(List.copyOf(ring.members), false));
             }
             return true;
         }
@@ -225,7 +250,7 @@ final class VirtualGroup {
 
     private void configure(Ring ring, boolean joined) {
         List<ProcessId> present = List.copyOf(ring.members);
-        present.forEach(member -> node(member).replication.configurationChanged(present, joined, now()));
+        present.forEach(member -> node(member).configurationChanged(present, joined));
     }
 
     /** Delivers until nothing is left to do. */
@@ -261,7 +286,7 @@ final class VirtualGroup {
                     Sent sent = pending.get(i);
                     if (i < present(received, part)
                             || present(parts, sent.sender().nodeId()) == part) {
-                        node(id).replication.deliver(sent.sender(), sent.message(), now());
+                        node(id).deliver(sent);
                     }
                 }
             }
