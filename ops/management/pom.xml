@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-management</artifactId>
   <name>Quorate management</name>
-  <description>A cluster's life: create, join, remove, certificates, addresses.</description>
+  <description>Cluster lifecycle: creation, joining and removing nodes, certificates and addresses.</description>
   <properties>
     <!-- RSA is ten times slower without the optimizing compiler. -->
     <surefire.compiler>${surefire.optimizing}</surefire.compiler>

@@ -1,4 +1,7 @@
-/** A cluster's life: create, join, remove, certificates, addresses. */
+/**
+ * Manages the lifecycle of a cluster: creating it, adding and removing nodes, issuing certificates and changing
+ * addresses.
+ */
 module org.quorate.management {
     requires org.quorate.host;
     requires org.quorate.posix;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Parameters that a {@link Signature} has checked. */
+/** The parameters of a command or request, validated by a {@link Signature}. */
 public final class Given {
     private final Map<String, String> values;
 
@@ -16,7 +16,7 @@ public final class Given {
         return values.containsKey(name);
     }
 
-    /** Empty if it is not given. */
+    /** Returns the value of a parameter, or an empty string if it is absent. */
     public String text(String name) {
         return values.getOrDefault(name, "");
     }
@@ -29,21 +29,21 @@ public final class Given {
         return text(name).matches("(?i)1|on|yes|true");
     }
 
-    /** By number. */
+    /** Returns the {@code linkN} parameters by link number. */
     public SortedMap<Integer, GivenLink> links() {
         SortedMap<Integer, GivenLink> links = new TreeMap<>();
         matching("link[0-7]").forEach((name, value) -> links.put(name.charAt(4) - '0', GivenLink.of(value)));
         return links;
     }
 
-    /** Of {@link #links}. */
+    /** Returns the address of each of the {@link #links} by link number. */
     public SortedMap<Integer, String> addresses() {
         SortedMap<Integer, String> addresses = new TreeMap<>();
         links().forEach((number, link) -> addresses.put(number, link.address()));
         return addresses;
     }
 
-    /** A copy of those whose names fit a regular expression. */
+    /** Returns a copy of the parameters whose names match a regular expression. */
     public Map<String, String> matching(String names) {
         Map<String, String> some = new TreeMap<>(values);
         some.keySet().removeIf(name -> !name.matches(names));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The value of {@code --linkN}: {@code [address=]HOST[,priority=N]}.
  *
- * @param priority 0 if none is given
+ * @param priority the link priority, or 0 if none is given
  */
 public record GivenLink(String address, int priority) {
     static GivenLink of(String checked) {
@@ -30,7 +30,7 @@ public record GivenLink(String address, int priority) {
         Map<String, String> parts = new HashMap<>();
         for (String part : text.split(",")) {
             int equals = part.indexOf('=');
-            // a part that comes twice fits no format
+            // The values of a repeated part are joined with a comma, which no format accepts.
             parts.merge(
                     equals < 0 ? "address" : part.substring(0, equals),
                     part.substring(equals + 1),

@@ -2,40 +2,40 @@ package org.quorate.management;
 
 import java.io.IOException;
 
-/** Who has asked for a change: somebody at a terminal, or a log. */
+/** Receives the output of an operation and answers its prompts. It is either a terminal or a log. */
 @FunctionalInterface
 public interface Operator {
-    /** A line of progress. */
+    /** Prints a progress line. */
     void tell(String line);
 
-    /** The beginning of a line, which the next {@link #tell} ends. */
+    /** Prints the beginning of a line, which the next {@link #tell} completes. */
     default void begin(String words) {
         tell(words);
     }
 
-    /** A line that must not be overlooked. */
+    /** Prints a warning. */
     default void warn(String line) {
         tell(line);
     }
 
-    /** A line that the original does not print. */
+    /** Prints a line that Proxmox's pvecm does not print. The line is omitted in classic mode. */
     default void advise(String line) {
         if (!wantsClassic()) {
             tell(line);
         }
     }
 
-    /** Whether things are to be done and said as by the original. */
+    /** Returns whether operations must behave and print exactly like Proxmox's pvecm (classic mode). */
     default boolean wantsClassic() {
         return false;
     }
 
-    /** Whether the answer is {@code yes}; never where nobody can answer. */
+    /** Asks a question and returns whether the answer is {@code yes}. Returns false if there is nobody to answer. */
     default boolean confirms(String question) throws IOException {
         return false;
     }
 
-    /** Asks without showing the answer. */
+    /** Prompts for a secret without echoing it. */
     default String password(String question) throws IOException {
         throw new Refusal("EOF while reading password");
     }

@@ -13,20 +13,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Something cannot be done. The message says what and what to do, and is all that an operator is shown. */
+/**
+ * Signals that an operation was refused or has failed. The operator sees only the message, so it must say what went
+ * wrong and what to do.
+ */
 public final class Refusal extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Why, as far as callers tell it apart. */
+    /** The category of the error, which determines its HTTP status. */
     public enum Kind {
         PARAMETER(400),
         NOT_LOGGED_IN(401),
         FORBIDDEN(403),
-        /** Another node is joining; the same request will do later. */
+        /** Another node is joining. The same request can be retried later. */
         BUSY(409),
         NO_CLUSTER(424),
         FAILED(500),
-        /** The peer does not have the request. */
+        /** The peer does not implement the request. */
         UNKNOWN_REQUEST(501);
 
         private final int httpStatus;
@@ -47,7 +50,7 @@ public final class Refusal extends IOException {
         }
     }
 
-    /** Identifies the refusals for which a caller has its own advice. A code is not sent to other nodes. */
+    /** Identifies the errors for which a caller has its own advice. A code is not sent to other nodes. */
     public enum Code {
         OTHER,
         NODE_EXISTS,
@@ -59,7 +62,11 @@ public final class Refusal extends IOException {
     private final Code code;
     private final SortedMap<String, String> errors;
 
-    /** @param errors details by parameter, or by "error0", "warning0" and so on (spec 70 §5) */
+    /**
+     * Creates an error with details.
+     *
+     * @param errors the details, keyed by parameter name or by "error0", "warning0" and so on (spec 70 §5)
+     */
     public Refusal(Kind kind, String message, Map<String, String> errors) {
         this(kind, Code.OTHER, message, errors);
     }
@@ -83,7 +90,7 @@ public final class Refusal extends IOException {
         this(Kind.FAILED, message);
     }
 
-    /** Any failure in an operator's words. */
+    /** Converts any exception into one whose message is suitable for an operator. */
     public static Refusal of(Exception failure) {
         return switch (failure) {
             case Refusal refusal -> refusal;
@@ -116,7 +123,7 @@ public final class Refusal extends IOException {
         return String.valueOf(super.getMessage());
     }
 
-    /** The message, then a line for each detail. */
+    /** Returns the message, followed by one line for each detail. */
     public String text() {
         StringBuilder text = new StringBuilder(getMessage());
         errors.forEach(

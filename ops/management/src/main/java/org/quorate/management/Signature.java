@@ -8,19 +8,19 @@ import java.util.stream.Stream;
 import org.quorate.config.LinkParameters;
 
 /**
- * The parameters that a command or a request takes.
+ * Declares the parameters that a command or a request accepts, and validates their values.
  *
- * @param required in the order in which a command line has them
+ * @param required the names of the mandatory parameters, in command-line order
  */
 public record Signature(SortedMap<String, ValueFormat> formats, List<String> required) {
     public static final Signature NONE = new Signature(new TreeMap<>(), List.of());
 
-    /** knet has no higher one. */
+    /** The highest node id that knet supports. */
     private static final int MAX_NODE_ID = 65535;
 
     private static final int MAX_VOTES = 65535;
 
-    /** Of a node in the node list. */
+    /** Returns the parameters that describe an entry of the node list: links, node id and votes. */
     public static Signature ofNode(int leastVotes) {
         return NONE.withLinks()
                 .optional("nodeid", ValueFormat.integer(1, MAX_NODE_ID))
@@ -51,7 +51,9 @@ public record Signature(SortedMap<String, ValueFormat> formats, List<String> req
         return more;
     }
 
-    /** The only way to {@link Given}: what is in one has its format. */
+    /**
+     * Validates the values. This is the only way to obtain a {@link Given}, so every value in one has a valid format.
+     */
     public Given check(Map<String, String> values) throws Refusal {
         Map<String, String> objections = objections(values);
         if (!objections.isEmpty()) {

@@ -6,7 +6,7 @@ import org.quorate.base.IpAddress;
 
 /** A network in CIDR notation. */
 public record Subnet(IpAddress address, int prefixBits) {
-    /** {@code null} if the text is none. */
+    /** Parses CIDR notation. Returns {@code null} if the text is not a valid network. */
     public static @Nullable Subnet parse(String text) {
         String[] parts = text.split("/", -1);
         IpAddress address = parts.length == 2 && parts[1].matches("[0-9]{1,3}") ? IpAddress.parse(parts[0]) : null;
@@ -17,7 +17,10 @@ public record Subnet(IpAddress address, int prefixBits) {
         return bits >= 8 && bits <= 8 * address.toBytes().length ? new Subnet(address, bits) : null;
     }
 
-    /** An address alone is a network of itself. {@code null} if the text is neither. */
+    /**
+     * Parses CIDR notation or a single address, which counts as a network of one host. Returns {@code null} if the text
+     * is neither.
+     */
     public static @Nullable Subnet parseOrAddress(String text) {
         IpAddress address = IpAddress.parse(text);
         return address == null ? parse(text) : of(address);
@@ -31,7 +34,7 @@ public record Subnet(IpAddress address, int prefixBits) {
         return prefixBits == 8 * address.toBytes().length;
     }
 
-    /** With the lowest address of the network. */
+    /** Returns the same network with all host bits cleared. */
     public Subnet masked() {
         byte[] bytes = address.toBytes();
         for (int bit = prefixBits; bit < 8 * bytes.length; bit++) {
@@ -40,7 +43,7 @@ public record Subnet(IpAddress address, int prefixBits) {
         return new Subnet(IpAddress.ofBytes(bytes), prefixBits);
     }
 
-    /** As {@link #parseOrAddress} takes it. */
+    /** Returns the notation that {@link #parseOrAddress} accepts. */
     public String text() {
         return isOneAddress() ? address.toString() : address + "/" + prefixBits;
     }

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 
-/** What the value of a parameter must look like, with the original's words for one that does not (spec 70 §1.1). */
+/** Validates the value of a parameter. The error messages are those of Proxmox's pvecm (spec 70 §1.1). */
 @FunctionalInterface
 public interface ValueFormat {
     String LABEL = "[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?";
@@ -26,7 +26,7 @@ public interface ValueFormat {
             : "invalid format - value does not look like a valid address: " + value + '\n';
     ValueFormat LINK = GivenLink::objection;
 
-    /** What is wrong with the value, or {@code null}. */
+    /** Returns an error message, or {@code null} if the value is valid. */
     @Nullable
     String objection(String name, String value);
 

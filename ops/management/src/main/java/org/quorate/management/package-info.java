@@ -1,4 +1,7 @@
-/** A cluster's life on real machines. Here: parameters, refusals, and whom things are told. */
+/**
+ * Manages the lifecycle of a cluster on real machines. This package holds the types that all operations share:
+ * parameters, errors and console output.
+ */
 @NullMarked
 package org.quorate.management;
 

@@ -31,16 +31,19 @@ import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.Fellows;
 
-/** The requests that a node answers, by HTTPS or by ssh (spec 70 §5). Those below {@code /quorate} are Quorate's own. */
+/**
+ * The management requests that a node answers over HTTPS or ssh (spec 70 §5). The paths below {@code /quorate} are
+ * Quorate's extensions.
+ */
 public final class ClusterApi {
-    /** The user of a request without a ticket. */
+    /** The user name of a request that carries no ticket. */
     public static final String NOBODY = "";
 
-    /** Who may make a request, beside root. */
+    /** Who may make a request. Root may make every request. */
     private enum Audience {
         ROOT,
         INVITED,
-        /** The request carries its own proof. */
+        /** No login is needed, because the request authenticates itself. */
         ANYBODY
     }
 
@@ -197,7 +200,7 @@ public final class ClusterApi {
         routes.put(request, new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), audience, signature, reply));
     }
 
-    /** Each request, such as {@code GET /nodes/{node}/tasks/{upid}/log}, with its parameters. */
+    /** Returns all requests, such as {@code GET /nodes/{node}/tasks/{upid}/log}, each with its parameters. */
     public Map<String, Signature> requests() {
         return Collections.unmodifiableMap(requests);
     }
@@ -205,7 +208,7 @@ public final class ClusterApi {
     /**
      * Returns the data of the answer to a request that came by ssh. The agent's router matches the same paths itself.
      *
-     * @param user as proven to the caller
+     * @param user the user that the caller has authenticated
      */
     public JsonNode answer(String user, String method, String path, Map<String, String> parameters) throws IOException {
         for (Route route : routes.values()) {
@@ -222,7 +225,7 @@ public final class ClusterApi {
     /**
      * Returns the data of the answer to one of the {@link #requests}.
      *
-     * @param parameters with the named segments of the path
+     * @param parameters the request parameters, including the named segments of the path
      */
     public JsonNode invoke(String user, String request, Map<String, String> parameters) throws IOException {
         return invoke(user, Objects.requireNonNull(routes.get(request), request), parameters);

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.quorate.management.peer.ApiJson;
 
 /**
- * The entries of {@code .clusterlog}, the newest first. They are read line by line, because one backslash in a message makes the whole
- * text invalid as JSON (spec 60 §5.3).
+ * Parses the entries of {@code .clusterlog}, newest first. They are read line by line, because one backslash in a
+ * message makes the whole text invalid as JSON (spec 60 §5.3).
  */
 final class ClusterLogEntries {
     private static final Pattern ENTRY = Pattern.compile(
@@ -36,7 +36,7 @@ final class ClusterLogEntries {
         return entries;
     }
 
-    /** As it stands if it is no string of JSON. */
+    /** Resolves JSON escapes. Returns the text unchanged if it is not a valid JSON string. */
     private static String unescaped(String text) {
         JsonNode parsed = ApiJson.parse(("[\"" + text + "\"]").getBytes(UTF_8));
         return parsed.size() == 1 ? parsed.path(0).asText() : text;

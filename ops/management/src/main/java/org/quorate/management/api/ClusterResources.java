@@ -11,7 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.management.peer.ApiJson;
 
-/** Nodes, guests and storages with their load, of the texts of {@code .members}, {@code .vmlist} and {@code .rrd} (spec 70 §5.2). */
+/**
+ * Lists nodes, guests and storages with their load, based on the contents of {@code .members}, {@code .vmlist} and
+ * {@code .rrd} (spec 70 §5.2).
+ */
 final class ClusterResources {
     static final List<String> TYPES = List.of("vm", "storage", "node", "sdn");
 
@@ -25,7 +28,11 @@ final class ClusterResources {
         this.load = new LoadRecords(rrd);
     }
 
-    /** @param type one of {@link #TYPES}; empty for all */
+    /**
+     * Returns the resources of one type.
+     *
+     * @param type one of {@link #TYPES}, or empty for all types
+     */
     ArrayNode list(String type) {
         ArrayNode list = ApiJson.MAPPER.createArrayNode();
         if (type.isEmpty() || type.equals("vm")) {
@@ -62,7 +69,8 @@ final class ClusterResources {
         if (figures != null) {
             return node.put("status", "online").setAll(figures);
         }
-        // "unknown" says that a node's statistics fail to come; in a cluster without pvestatd none are due
+        // The status "unknown" means that the statistics of a node are missing. In a cluster without pvestatd, none are
+        // expected.
         return node.put("status", load.nodes().isEmpty() ? "online" : "unknown");
     }
 

@@ -19,7 +19,7 @@ import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
 
-/** The answers that only tell something (spec 70 §5, §5.1). */
+/** Builds the answers to the read-only requests (spec 70 §5, §5.1). */
 final class ClusterViews {
     private static final Path QDEVICE = Path.of("/var/run/corosync-qdevice/corosync-qdevice.sock");
 

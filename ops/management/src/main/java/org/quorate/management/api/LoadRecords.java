@@ -8,9 +8,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.management.peer.ApiJson;
 
-/** The lines of {@code .rrd} (spec 70 §3.6), with the columns that the API has, under its names. */
+/**
+ * Parses the lines of {@code .rrd} (spec 70 §3.6). It keeps the columns that the API reports, under the names that the
+ * API uses.
+ */
 final class LoadRecords {
-    /** A column that the API lacks has a dash. */
+    /** The column names of a node's record. A dash marks a column that the API does not report. */
     private static final List<String> NODE = columns("uptime level - - maxcpu cpu - maxmem mem - - maxdisk disk");
 
     private static final List<String> GUEST = columns(
@@ -31,17 +34,17 @@ final class LoadRecords {
         storages.keySet().removeIf(id -> !id.contains("/"));
     }
 
-    /** By name. */
+    /** Returns the statistics of each node by name. */
     SortedMap<String, ObjectNode> nodes() {
         return nodes;
     }
 
-    /** By number. */
+    /** Returns the statistics of each guest by VM id. */
     SortedMap<String, ObjectNode> guests() {
         return guests;
     }
 
-    /** By {@code NODE/STORAGE}. */
+    /** Returns the statistics of each storage by {@code NODE/STORAGE}. */
     SortedMap<String, ObjectNode> storages() {
         return storages;
     }
@@ -50,7 +53,11 @@ final class LoadRecords {
         return List.of(names.split(" "));
     }
 
-    /** @param prefixes of keys; a later one goes before an earlier one */
+    /**
+     * Parses the records whose keys start with one of the prefixes.
+     *
+     * @param prefixes the key prefixes; a later one takes precedence over an earlier one
+     */
     private static SortedMap<String, ObjectNode> records(String rrd, List<String> columns, String... prefixes) {
         SortedMap<String, ObjectNode> records = new TreeMap<>();
         for (String prefix : prefixes) {
@@ -62,7 +69,10 @@ final class LoadRecords {
         return records;
     }
 
-    /** Any node may publish any text: what is no number where one belongs is as undefined as {@code U}. */
+    /**
+     * Converts the values of one record. Any node can publish any text, so a non-numeric value in a numeric column is
+     * treated as undefined, like {@code U}.
+     */
     private static ObjectNode figures(List<String> columns, List<String> values) {
         ObjectNode figures = ApiJson.object();
         for (int i = 0; i < Math.min(columns.size(), values.size()); i++) {

@@ -14,7 +14,9 @@ import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
 
-/** Work that goes on after its request has been answered; the last 16 are remembered until the service ends. */
+/**
+ * Runs tasks that continue after their request has been answered. The last 16 are remembered until the service exits.
+ */
 final class Tasks {
     private static final int KEPT = 16;
 
@@ -35,10 +37,10 @@ final class Tasks {
         this.log = log;
     }
 
-    /** Returns its UPID. */
+    /** Starts a task and returns its UPID. */
     synchronized String start(String type, String id, Work work) throws IOException {
         if (tasks.values().stream().anyMatch(task -> !task.end.isDone())) {
-            throw new Refusal("another task is changing the cluster");
+            throw new Refusal("another task is changing the cluster; try again when it has finished");
         }
         String upid = "UPID:%s:%08X:%08X:%08X:%s:%s:%s:"
                 .formatted(

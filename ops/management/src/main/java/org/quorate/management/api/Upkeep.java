@@ -21,15 +21,23 @@ import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.spi.FileAccess;
 
-/** What has to happen when no command runs. One thread calls it every few seconds; it never waits for a command. */
+/**
+ * Does the background work of a node, such as recovering from interrupted commands. One thread calls it every few
+ * seconds. It never waits for a running command.
+ */
 public final class Upkeep {
-    /** Twice what a joiner waits for its quorum. */
+    /**
+     * How long a joining node may stay outside the ring before its join is rolled back. This is twice the time that the
+     * node waits for quorum.
+     */
     private static final Duration PROBATION = Duration.ofMinutes(2);
 
-    /** No write takes this long, even if the clocks of the nodes differ. */
+    /**
+     * The age at which a temporary file is deleted. No write takes this long, even if the clocks of the nodes differ.
+     */
     private static final Duration TEMPORARY_LIFE = Duration.ofHours(1);
 
-    /** Something that is done again and again. */
+    /** A piece of background work that is retried on every run. */
     @FunctionalInterface
     private interface Chore {
         void run() throws IOException;
@@ -51,8 +59,10 @@ public final class Upkeep {
     }
 
     public void run() {
-        attempt("ending a join", () -> ifFree(JoinJournal.isPending(machine), () -> JoinJournal.recover(machine, log)));
-        attempt("looking for " + EtcPve.ROOT, () -> {
+        attempt(
+                "recovering from an interrupted join",
+                () -> ifFree(JoinJournal.isPending(machine), () -> JoinJournal.recover(machine, log)));
+        attempt("checking the mount of " + EtcPve.ROOT, () -> {
             if (etcPve.isMounted()) {
                 runOnMount();
             }
@@ -60,29 +70,29 @@ public final class Upkeep {
     }
 
     private void runOnMount() {
-        // until a join is finished the copy alone has the keys that root had
+        // Until a join is finished, only the copy holds the ssh keys that root had before.
         attempt(
                 "copying ssh keys",
                 () -> ifFree(
                         !JoinJournal.isPending(machine) && new SshKeys(machine).wantedCopy() != null,
                         new SshKeys(machine)::keepCopy));
         attempt(
-                "making certificates",
+                "generating certificates",
                 () -> ifFree(lacksCertificate(), () -> new Certificates(machine).update(false, log)));
         attempt(
-                "giving locks back",
+                "releasing leftover cluster locks",
                 () -> ifFree(
                         !TreeLock.noted(machine).isEmpty() && etcPve.isQuorate(),
                         () -> TreeLock.giveBackAll(machine, log)));
         attempt(
-                "setting the QDevice up",
+                "setting up the QDevice",
                 () -> ifFree(new DeviceShare(machine).isBehind(), () -> new DeviceShare(machine).follow(log)));
-        attempt("raising expected votes", () -> new ExpectedVotes(machine).withdrawIfPossible(log));
-        attempt("removing a node whose join has stopped", this::watchProbation);
+        attempt("restoring the expected votes", () -> new ExpectedVotes(machine).withdrawIfPossible(log));
+        attempt("removing a node whose join has stalled", this::watchProbation);
         attempt("deleting temporary files", this::deleteTemporaryFiles);
     }
 
-    /** This reads the whole tree, so it runs rarely. */
+    /** Deletes abandoned temporary files. This reads all of {@code /etc/pve}, so it runs rarely. */
     private void deleteTemporaryFiles() throws IOException {
         long now = machine.time().nanoTime();
         if (now - sweptAtNanos >= TEMPORARY_LIFE.toNanos() && etcPve.isQuorate()) {
@@ -91,7 +101,10 @@ public final class Upkeep {
         }
     }
 
-    /** Not for an empty tree that is about to get the cluster's. */
+    /**
+     * Returns whether a standalone node needs a certificate. It is false for a cluster node, whose {@code /etc/pve} may
+     * be empty because it is about to receive the cluster's files.
+     */
     private boolean lacksCertificate() throws IOException {
         return !machine.hasPveproxy()
                 && !machine.files().exists(new Certificates(machine).served(machine.name()))
@@ -109,7 +122,7 @@ public final class Upkeep {
         ifFree(machine.time().nanoTime() - watchedSinceNanos > PROBATION.toNanos(), () -> {
             try (ConfChange change = ConfChange.begin(machine, log)) {
                 if (Probation.current(machine).equals(Optional.of(now)) && !now.isInRing(machine)) {
-                    log.warn("node '" + now.node() + "' has not come into the ring: its join is taken back");
+                    log.warn("node '" + now.node() + "' did not become a member in time; rolling back its join");
                     now.cancel(machine, change, log);
                 }
             }
@@ -124,7 +137,7 @@ public final class Upkeep {
         }
     }
 
-    /** A failure is told once, and tried again all the time. */
+    /** Runs one piece of work. A failure is logged only once, but the work is retried on every run. */
     private void attempt(String what, Chore chore) {
         try {
             chore.run();
@@ -132,7 +145,7 @@ public final class Upkeep {
         } catch (IOException | RuntimeException e) {
             String text = Refusal.of(e).text();
             if (!text.equals(complaints.put(what, text))) {
-                log.warn(what + " has failed, and is tried again: " + text);
+                log.warn(what + " failed and will be retried: " + text);
             }
         }
     }

@@ -1,4 +1,4 @@
-/** What a node answers, and what it does by itself. */
+/** The management API of a node, and the background work that the node does by itself. */
 @NullMarked
 package org.quorate.management.api;
 

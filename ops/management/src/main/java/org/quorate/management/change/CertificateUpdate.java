@@ -11,7 +11,7 @@ import org.quorate.management.keys.NodeFiles;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.spi.FileAccess;
 
-/** {@code pvecm updatecerts} (spec 70 §1.9). */
+/** Implements {@code pvecm updatecerts} (spec 70 §1.9). */
 public final class CertificateUpdate {
     public static final Signature PARAMETERS =
             Signature.NONE.flag("force").flag("silent").flag("unmerge-known-hosts");
@@ -39,7 +39,8 @@ public final class CertificateUpdate {
             operator.tell("waiting for pmxcfs mount to appear and get quorate...");
             boolean _ = machine.time().upTo(5, machine.etcPve()::isQuorate);
         }
-        // pveproxy runs this when a join restarts it, and that join has the lock
+        // pveproxy runs this command with --silent when a join restarts it. That join holds the lock, so the command
+        // must not wait for it.
         try (FileAccess.Lock lock =
                 given.isOn("silent") ? MachineLock.takeIfFree(machine) : MachineLock.take(machine, operator)) {
             if (lock != null) {
@@ -56,7 +57,7 @@ public final class CertificateUpdate {
     private record Silence(Operator terminal) implements Operator {
         @Override
         public void tell(String line) {
-            // only warnings are wanted
+            // Silent mode prints only warnings.
         }
 
         @Override

@@ -22,7 +22,10 @@ import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.spi.FileAccess;
 
-/** {@code pvecm create} (spec 70 §1.3). What can fail comes before corosync.conf is written, which makes the machine a cluster. */
+/**
+ * Implements {@code pvecm create} (spec 70 §1.3). The steps that can fail come before corosync.conf is written, because
+ * that file turns the machine into a cluster.
+ */
 public final class Creation {
     public static final Signature PARAMETERS = Signature.ofNode(1)
             .required("clustername", ValueFormat.NODE.upTo(15))
@@ -56,15 +59,16 @@ public final class Creation {
             }
             requireNoCluster();
             if (files.exists(StandardPaths.COROSYNC_CONF)) {
-                throw new Refusal(StandardPaths.COROSYNC_CONF + " is of a former cluster; 'pvecm leave' takes it away");
+                throw new Refusal(StandardPaths.COROSYNC_CONF
+                        + " is left over from a previous cluster; run 'pvecm leave' to remove it");
             }
             List<String> errors = machine.addressErrors(given.addresses(), operator);
             if (!errors.isEmpty()) {
                 throw new Refusal(String.join("\n", errors));
             }
             ClusterConf conf = conf(given, machine.name(), machine.address().toString());
-            operator.advise(
-                    "A cluster of two stops writing when either node is down. Plan for three: a small machine will do as a witness.");
+            operator.advise("A two-node cluster becomes read-only when either node is down. Plan for three votes:"
+                    + " a small machine can provide the third as a QDevice.");
             SshKeys ssh = new SshKeys(machine);
             ssh.permitRootLogin(operator);
             ssh.share("", operator);
@@ -92,14 +96,18 @@ public final class Creation {
     }
 
     private void start(ClusterConf conf, Operator operator) throws IOException {
-        // the file system copies it, too, but maybe after systemd has looked for it
+        // pmxcfs also copies the file there, but possibly only after systemd has checked that it exists.
         files.replace(StandardPaths.COROSYNC_CONF, conf.toBytes(), "rw-r--r--");
         operator.tell("Restart corosync and cluster filesystem");
         machine.programs().must("systemctl", "restart", "pve-cluster", "corosync");
         etcPve.awaitWritable(START_SECONDS);
     }
 
-    /** @param address for link 0, if no link is given */
+    /**
+     * Returns the corosync.conf of the new cluster.
+     *
+     * @param address the address of link 0, used if no link is given
+     */
     static ClusterConf conf(Given given, String name, String address) throws Refusal {
         Given links = given.links().isEmpty() ? Signature.NONE.withLinks().check(Map.of("link0", address)) : given;
         return ClusterConf.create(
@@ -109,7 +117,7 @@ public final class Creation {
                 given.number("token-coefficient", TOKEN_COEFFICIENT_MS));
     }
 
-    /** {@code pvecm keygen}. */
+    /** Generates an authkey, as {@code pvecm keygen} does. */
     public void makeKey(Path file, Operator operator) throws IOException {
         if (files.exists(file)) {
             throw new Refusal("key file '" + file + "' already exists");

@@ -30,7 +30,9 @@ import org.quorate.qdevice.daemons.certificates.SshSetup.Remote;
 import org.quorate.qdevice.device.ServerAddress;
 import org.quorate.qdevice.server.ServerSettings;
 
-/** {@code pvecm qdevice setup} and {@code remove} (spec 70 §1.12; docs/operating/qdevice.md). */
+/**
+ * Implements {@code pvecm qdevice setup} and {@code pvecm qdevice remove} (spec 70 §1.12; docs/operating/qdevice.md).
+ */
 public final class DeviceSetup {
     public static final Signature PARAMETERS = Signature.NONE
             .required("address", ValueFormat.IP)
@@ -41,10 +43,16 @@ public final class DeviceSetup {
 
     private static final int VOTE_SECONDS = 60;
 
-    /** It exists while {@link #remove} is unfinished, so that the command continues although corosync.conf has no device any more. */
+    /**
+     * A marker file that exists while {@link #remove} is unfinished. It lets a repeated command continue although
+     * corosync.conf no longer has a QDevice.
+     */
     static final Path REMOVING = StandardPaths.PMXCFS_STATE.resolve("qdevice-removing");
 
-    /** The content of {@link #REMOVING} for a device that was set up by invitation, which the other nodes stop by themselves. */
+    /**
+     * The content of {@link #REMOVING} for a QDevice that was set up by invitation. The other nodes stop such a QDevice
+     * by themselves.
+     */
     private static final String SHARED = "shared";
 
     private final Machine machine;
@@ -68,10 +76,11 @@ public final class DeviceSetup {
     public void setUp() throws IOException {
         if (given.isOn("second")) {
             if (!given.has("invite") || !share.isInTree()) {
-                throw new Refusal("a second server needs --invite, and a first one that was set up with --invite");
+                throw new Refusal(
+                        "a second qnetd server needs --invite, and the first one must also have been set up with --invite");
             }
             if (conf.hasSecondServer()) {
-                throw new Refusal("there is a second server already; 'pvecm qdevice remove' removes both");
+                throw new Refusal("a second qnetd server is already configured; 'pvecm qdevice remove' removes both");
             }
         } else if (conf.hasQuorumDevice()) {
             throw new Refusal(
@@ -92,19 +101,22 @@ public final class DeviceSetup {
         awaitVote();
     }
 
-    /** Else the engine or the device would refuse to work, with the expected votes raised already. */
+    /**
+     * Rejects vote settings that are incompatible with a QDevice. Otherwise corosync or the QDevice would refuse to
+     * work after the expected votes had already been raised.
+     */
     private void requirePlainVotes() throws Refusal {
         for (String option :
                 List.of("two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale", "expected_votes")) {
             if (conf.root().sections("quorum").stream()
                     .anyMatch(quorum -> !Objects.requireNonNullElse(quorum.value(option), "0")
                             .equals("0"))) {
-                throw new Refusal("quorum." + option + " does not go with a QDevice; take it out of "
+                throw new Refusal("quorum." + option + " cannot be used with a QDevice; remove it from "
                         + EtcPve.COROSYNC_CONF + " and restart corosync on each node");
             }
         }
         if (conf.nodes().size() == 1 || conf.nodes().stream().anyMatch(node -> node.votes() != 1)) {
-            throw new Refusal("a QDevice needs two nodes or more, with one vote each");
+            throw new Refusal("a QDevice needs at least two nodes, each with exactly one vote");
         }
     }
 
@@ -118,9 +130,9 @@ public final class DeviceSetup {
         boolean isSecond = given.isOn("second");
         try (ConfChange change = ConfChange.begin(machine, operator)) {
             if (etcPve.conf().version() != conf.version()) {
-                throw new Refusal("corosync.conf has been changed meanwhile; run the command again");
+                throw new Refusal("corosync.conf was changed in the meantime; run the command again");
             }
-            // on a copy first: what it refuses must not cost the invitation
+            // The edit is tried on a copy first, so that a rejected edit does not use up the invitation.
             ConfChange.Edit edit = next -> next.addServer(
                     invitation.server().host(), invitation.server().port(), isSecond, "required");
             edit.apply(etcPve.conf());
@@ -129,12 +141,13 @@ public final class DeviceSetup {
             operator.tell("adding the QDevice to the cluster's configuration");
             change.publish(edit);
             share.follow(operator);
-            // with nodes off, the quorum is gone until the vote counts, and the lock could not be given back
+            // If nodes are off, quorum is lost until the vote of the QDevice counts. The lock cannot be released before
+            // that.
             boolean _ = machine.time().upTo(VOTE_SECONDS, etcPve::isQuorate);
         }
         ring.absent(conf)
-                .forEach(node ->
-                        operator.tell("node '" + node.name() + "' is offline, and gets its part when it is back"));
+                .forEach(node -> operator.tell(
+                        "node '" + node.name() + "' is offline; it will set up its QDevice when it is back online"));
     }
 
     private QnetdInvitation invitation() throws IOException {
@@ -160,7 +173,7 @@ public final class DeviceSetup {
     }
 
     private void bySsh(String address) throws IOException {
-        List<Remote> nodes = onlineNodes("With --invite a node may be off.");
+        List<Remote> nodes = onlineNodes("With --invite, the setup also works while nodes are offline.");
         SshPeer _ = SshPeer.login(machine, address);
         Path store = NodeStore.USUAL.store().directory();
         for (Remote node : nodes) {
@@ -184,7 +197,7 @@ public final class DeviceSetup {
         }
     }
 
-    /** Runs a line in the shell of a node, and returns what it prints. */
+    /** Runs a shell command on a node and returns its output. */
     private byte[] run(Remote node, String line) throws IOException {
         Subprocess.Ending ending = machine.programs()
                 .run(
@@ -197,7 +210,7 @@ public final class DeviceSetup {
         return ending.output();
     }
 
-    /** Those that are online, this one first. */
+    /** Returns the nodes that are online, starting with this one. */
     private List<Remote> onlineNodes(String otherWay) throws IOException {
         List<ListedNode> absent = ring.absent(conf);
         if (!absent.isEmpty() && !given.isOn("others-are-off")) {
@@ -234,9 +247,9 @@ public final class DeviceSetup {
         boolean votes = machine.time().upTo(VOTE_SECONDS, () -> withoutVote().isEmpty());
         operator.tell(votes ? "OK" : "");
         if (!votes) {
-            throw new Refusal(
-                    "the QDevice is set up, but does not vote on the nodes " + withoutVote()
-                            + "; 'journalctl -u corosync-qdevice -u quorate-api' there says why. Does corosync-qnetd run, and is its TCP port open?");
+            throw new Refusal("the QDevice is set up, but does not vote on nodes " + withoutVote()
+                    + "; run 'journalctl -u corosync-qdevice -u quorate-api' on those nodes to see why."
+                    + " Is corosync-qnetd running, and is its TCP port open?");
         }
     }
 
@@ -252,7 +265,7 @@ public final class DeviceSetup {
             throw new Refusal("No QDevice configured!");
         }
         List<Remote> nodes =
-                onlineNodes("If you have seen that the missing nodes are switched off, give --others-are-off.");
+                onlineNodes("If you have verified that the missing nodes are switched off, pass --others-are-off.");
         try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
             boolean needsFewerVotes = 2 * nodes.size() <= conf.nodes().size();
             if (conf.hasQuorumDevice()) {
@@ -282,7 +295,10 @@ public final class DeviceSetup {
         operator.tell("\nRemoved Qdevice.");
     }
 
-    /** A device's votes stay expected when it does not cast them. This node takes what is missing, until the next version of the file. */
+    /**
+     * Gives this node the votes that are missing for quorum, until the next version of corosync.conf is loaded. This is
+     * needed because the votes of a QDevice stay expected even when it does not cast them.
+     */
     private void standInForDevice() throws IOException {
         VoteInfo own = ring.votes();
         if (own.totalVotes() < own.quorum()) {

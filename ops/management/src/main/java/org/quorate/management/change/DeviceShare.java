@@ -14,14 +14,20 @@ import org.quorate.management.spi.DeviceCertificates;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 
-/** A quorum device that was set up by invitation. Its certificates are in the tree, and each node makes its stores and its service follow them. */
+/**
+ * Keeps a node in sync with a QDevice that was set up by invitation. The certificates are stored in {@code /etc/pve},
+ * and each node updates its NSS stores and its corosync-qdevice service to match them.
+ */
 public final class DeviceShare {
     static final Path HOME = StandardPaths.QDEVICE_HOME;
 
     static final Path SHARED = EtcPve.PRIVATE.resolve("qdevice");
     private static final String UNIT = "corosync-qdevice";
 
-    /** Has a hash of what this node has followed. It is written last, so that work which was cut short is done again. */
+    /**
+     * A file with the hashes of the certificates that this node has installed. It is written last, so that interrupted
+     * work is repeated.
+     */
     private static final Path FOLLOWED = HOME.resolve("from-cluster");
 
     private final Machine machine;
@@ -57,18 +63,21 @@ public final class DeviceShare {
             etcPve.write(authority(server), credentials.authority());
             etcPve.write(identity(server), credentials.identity());
         } catch (IOException e) {
-            throw new Refusal("no certificate from qnetd " + invitation.server() + ": " + e.getMessage());
+            throw new Refusal("cannot get a certificate from qnetd " + invitation.server() + ": " + e.getMessage());
         }
     }
 
-    /** How many servers this node is to have stores for; nothing while that is not sure. */
+    /**
+     * Returns the number of qnetd servers for which this node needs a certificate store, or nothing while that is not
+     * known.
+     */
     private OptionalInt servers() throws IOException {
         ClusterConf own =
                 ClusterConf.parse(StandardPaths.COROSYNC_CONF.toString(), files.bytes(StandardPaths.COROSYNC_CONF));
         if (!own.hasQuorumDevice()) {
             return OptionalInt.of(0);
         }
-        // a node that has been off gets the file before the tree
+        // A node that was offline receives corosync.conf before the rest of /etc/pve.
         boolean isReady = isInTree() && etcPve.conf().version() == own.version();
         return isReady
                 ? OptionalInt.of(own.hasSecondServer() && files.exists(identity(1)) ? 2 : 1)
@@ -88,7 +97,9 @@ public final class DeviceShare {
         return servers.isPresent() && !hash(servers.getAsInt()).equals(files.text(FOLLOWED));
     }
 
-    /** For who has the {@link MachineLock}. */
+    /**
+     * Installs or removes the QDevice on this node to match the cluster. The caller must hold the {@link MachineLock}.
+     */
     public void follow(Operator operator) throws IOException {
         if (!isBehind()) {
             return;
@@ -98,7 +109,7 @@ public final class DeviceShare {
             switchOff();
             return;
         }
-        // the device reads the engine's map, not the file
+        // The QDevice reads its settings from cmap, not from the file, so corosync must have reloaded first.
         if (machine.ring().version() < etcPve.conf().version()) {
             return;
         }
@@ -112,7 +123,7 @@ public final class DeviceShare {
         files.replace(FOLLOWED, hash, "rw-r--r--");
     }
 
-    /** However it was set up. */
+    /** Stops the QDevice and deletes its certificate stores, regardless of how it was set up. */
     void switchOff() throws IOException {
         if (files.exists(HOME)) {
             machine.programs().must("systemctl", "disable", "--now", UNIT);

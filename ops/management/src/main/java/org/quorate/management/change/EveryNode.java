@@ -16,7 +16,7 @@ import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.Fellows;
 import org.quorate.management.spi.Ring;
 
-/** Asks all nodes whether they run with a corosync.conf, and whether its links work. */
+/** Verifies that all nodes run with a given version of corosync.conf, and that its links work. */
 public final class EveryNode {
     public static final String PATH = "/quorate/ring";
 
@@ -30,7 +30,10 @@ public final class EveryNode {
         this.ring = machine.ring();
     }
 
-    /** This node's answer: the version that its engine has, and by link the nodes that it is connected to. */
+    /**
+     * Returns this node's report: the configuration version that corosync runs with, and the connected nodes of each
+     * link.
+     */
     public JsonNode answer() throws IOException {
         ObjectNode answer = ApiJson.object().put("config_version", ring.version());
         ring.connectedLinks()
@@ -39,17 +42,20 @@ public final class EveryNode {
         return answer;
     }
 
-    /** That all are there to take part in a change. */
+    /** Verifies that all nodes are online and can take part in a change. */
     void requireOnline(ClusterConf conf) throws IOException {
         List<ListedNode> absent = ring.absent(conf);
         if (!absent.isEmpty()) {
-            throw new Refusal(
-                    "All nodes must be online! " + ListedNode.names(absent) + " would not find the others again.");
+            throw new Refusal("All nodes must be online! " + ListedNode.names(absent)
+                    + " would miss this change and could not rejoin.");
         }
         require(conf, Set.of());
     }
 
-    /** Waits until all run with this version, and each reaches each other on one of the links, if any are named. */
+    /**
+     * Waits until all nodes run with this version. If links are given, every node must also reach every other node on
+     * at least one of them.
+     */
     void require(ClusterConf conf, Set<Integer> links) throws IOException {
         List<String> lacks = new ArrayList<>();
         boolean isMet = machine.time().upTo(PATIENCE_SECONDS, () -> {
@@ -71,7 +77,7 @@ public final class EveryNode {
                     ? answer()
                     : new Fellows(machine).call(node, Fellows.QUESTION_SECONDS, "GET", PATH, Map.of());
         } catch (IOException e) {
-            lacks.add(node.name() + " cannot be asked: " + Refusal.of(e).text());
+            lacks.add(node.name() + " cannot be queried: " + Refusal.of(e).text());
             return;
         }
         if (answer.path("config_version").asLong() != conf.version()) {
@@ -83,7 +89,7 @@ public final class EveryNode {
                     && !other.equals(node)
                     && links.stream()
                             .noneMatch(link -> answer.path("link" + link).has(Integer.toUnsignedString(other.id())))) {
-                lacks.add(node.name() + " does not reach " + other.name() + " on link "
+                lacks.add(node.name() + " cannot reach " + other.name() + " on link "
                         + links.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
             }
         }

@@ -16,9 +16,12 @@ import org.quorate.management.host.Machine;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.Ring;
 
-/** {@code pvecm expected} (docs/operating/differences.md 27). */
+/** Implements {@code pvecm expected} (docs/operating/differences.md 27). */
 public final class ExpectedVotes {
-    /** There while fewer votes are expected than the nodes have; holds the votes that were present. */
+    /**
+     * A marker file that exists while fewer votes are expected than are configured. It holds the number of votes that
+     * were present at the time.
+     */
     private static final Path LOWERED = StandardPaths.PMXCFS_RUN.resolve("expected-votes-lowered");
 
     private static final int WRITABLE_SECONDS = 30;
@@ -35,19 +38,20 @@ public final class ExpectedVotes {
     }
 
     /**
-     * What a number of expected votes would mean now.
+     * The effect that a number of expected votes would have now.
      *
-     * @param all the votes of corosync.conf and the device
-     * @param danger the question to ask if it could split the cluster; else empty
+     * @param all the votes of all nodes in corosync.conf plus those of the QDevice
+     * @param danger the question to ask if the change could cause a split brain; otherwise empty
      */
     public record Outlook(int present, int all, int quorum, List<ListedNode> absent, String danger) {}
 
-    /** Refuses a number that would give no quorum. */
+    /** Predicts the effect of a number of expected votes. Rejects a number that would not give quorum. */
     public Outlook outlook(int expected) throws IOException {
         ClusterConf conf = etcPve.requireCluster();
         VoteInfo votes = ring.votes();
         int present = votes.totalVotes();
-        // the engine never expects less than the members and the device have, whether that votes or not
+        // corosync never expects fewer votes than the members and the QDevice have, whether or not the QDevice casts
+        // its votes.
         List<ListedNode> absent = ring.notCounted(conf);
         int all = conf.votes() + votes.deviceVotes();
         int quorum = Math.max(
@@ -59,23 +63,23 @@ public final class ExpectedVotes {
                         / 2
                 + 1;
         if (expected < present) {
-            throw new Refusal(
-                    present
-                            + " votes are present, so no fewer can be expected. A node that has just gone counts until the ring has noticed");
+            throw new Refusal(present + " votes are present, and the expected votes cannot be lower than that."
+                    + " A node that has just failed still counts until it is evicted");
         }
         if (quorum > present) {
             throw new Refusal("quorum would need " + quorum + " votes, and only " + present + " are present"
                     + (votes.deviceVotes() > 0
-                            ? "; the quorum device's votes stay expected until 'pvecm qdevice remove --others-are-off'"
+                            ? "; the QDevice's votes stay expected until you run 'pvecm qdevice remove --others-are-off'"
                             : ""));
         }
         // A node that has missed the removal of the QDevice still gets its votes.
         boolean mayHaveDevice = files.exists(DeviceSetup.REMOVING);
         String danger = !absent.isEmpty() && (mayHaveDevice || canSplit(all, quorum, votes.flags()))
                 ? ListedNode.names(absent)
-                        + " can be quorate without this node. If they are only cut off, both sides will write, and one side's changes will be"
-                        + " removed from /etc/pve when they meet. Among Quorate nodes this side loses against what a real quorum"
-                        + " wrote, and 'quorate fs conflicts' restores its changes.\nAre they switched off?"
+                        + " can be quorate without this node. If they are only unreachable, this causes a split brain:"
+                        + " both sides accept writes, and one side's changes are removed from /etc/pve when they reconnect."
+                        + " Between Quorate nodes, the side with a real quorum wins,"
+                        + " and 'quorate fs conflicts' can restore this side's changes.\nAre they switched off?"
                 : "";
         return new Outlook(present, all, quorum, absent, danger);
     }
@@ -85,8 +89,8 @@ public final class ExpectedVotes {
         if (!outlook.danger.isEmpty()
                 && !othersAreOff
                 && !operator.confirms(outlook.danger.replaceFirst("\\?$", " (yes/no)? "))) {
-            throw new Refusal(
-                    "refused, for it could split the cluster; when you have seen that they are off, give --others-are-off");
+            throw new Refusal("refused because it could cause a split brain;"
+                    + " if you have verified that the other nodes are off, pass --others-are-off");
         }
         boolean isLowered = expected < outlook.all;
         if (isLowered) {
@@ -95,14 +99,17 @@ public final class ExpectedVotes {
         ring.setExpectedVotes(expected);
         etcPve.awaitWritable(WRITABLE_SECONDS);
         operator.tell("Quorum needs " + outlook.quorum + " of " + expected + " votes now, and " + EtcPve.ROOT
-                + " can be written.");
+                + " is writable.");
         if (isLowered) {
             operator.tell("Do not do the same on " + ListedNode.names(outlook.absent) + ". All " + outlook.all
-                    + " votes are expected again when most of them are back.");
+                    + " votes will be expected again when a majority of them is back.");
         }
     }
 
-    /** Whether those outside of the smallest part that has the lowered quorum can be quorate by the rules of the file. */
+    /**
+     * Returns whether the nodes outside the smallest partition with the lowered quorum can be quorate under the rules
+     * of corosync.conf.
+     */
     static boolean canSplit(int all, int loweredQuorum, Set<VoteInfo.Flag> options) {
         return 2 * (all - loweredQuorum) > all
                 || !Collections.disjoint(
@@ -114,7 +121,10 @@ public final class ExpectedVotes {
                                 VoteInfo.Flag.ALLOW_DOWNSCALE));
     }
 
-    /** By itself the engine raises the number only to the votes present, which the nodes that are still away could outvote. */
+    /**
+     * Restores the expected votes once a majority is back. By itself, corosync raises them only to the votes present,
+     * and the nodes that are still unreachable could then form a second quorum.
+     */
     public void withdrawIfPossible(Operator operator) throws IOException {
         if (!files.exists(LOWERED) || !ring.isRunning()) {
             return;
@@ -126,7 +136,7 @@ public final class ExpectedVotes {
         if (isAnyBack && 2 * votes.totalVotes() > all) {
             if (votes.expectedVotes() < all) {
                 ring.setExpectedVotes(all);
-                operator.tell("most votes are back: all " + all + " are expected again");
+                operator.tell("a majority of the votes is back: the expected votes are " + all + " again");
             }
             files.deleteIfExists(LOWERED);
         }

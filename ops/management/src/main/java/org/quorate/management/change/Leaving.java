@@ -26,7 +26,10 @@ import org.quorate.management.peer.Fellows;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.Peer;
 
-/** {@code pvecm leave}: in one command what spec 70 §7.5 does by hand. The node gets a new tree with what was its own or everybody's. */
+/**
+ * Implements {@code pvecm leave}, which automates the manual procedure of spec 70 §7.5. The node gets a new
+ * {@code /etc/pve} with its own files and the cluster-wide ones.
+ */
 public final class Leaving {
     private final Machine machine;
     private final FileAccess files;
@@ -44,13 +47,13 @@ public final class Leaving {
         if (!etcPve.isInCluster()
                 && !files.exists(StandardPaths.AUTHKEY)
                 && !files.exists(StandardPaths.COROSYNC_CONF)) {
-            operator.tell("this node is in no cluster");
+            operator.tell("this node is not in a cluster");
             return;
         }
         if (!isConfirmed
                 && !operator.confirms(
-                        "This node will be on its own. It must not go on using storage that the cluster uses.\nLeave the cluster (yes/no)? ")) {
-            throw new Refusal("nothing was changed; answer 'yes', or give --yes");
+                        "This node will become standalone. It must stop using any storage that the cluster uses.\nLeave the cluster (yes/no)? ")) {
+            throw new Refusal("nothing was changed; answer 'yes', or pass --yes");
         }
         try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
             if (JoinJournal.abandon(machine, operator)) {
@@ -58,20 +61,22 @@ public final class Leaving {
             }
             String name = machine.name();
             ClusterConf conf = etcPve.conf();
-            // before the cluster archives this node's directory
+            // The files are read before the cluster archives this node's directory.
             Map<Path, byte[]> kept = keptFiles(name);
             boolean isRemoved = new CatchUp(machine).removal().isPresent()
                     || conf.nodes().size() <= 1
                     || askForRemoval(conf, name, operator);
-            // guests may have come and gone meanwhile, and none must be on both sides
+            // Guests may have migrated in the meantime, and no guest may end up on both sides.
             kept.keySet().removeIf(EtcPve::isGuest);
             kept.putAll(keptFiles(name));
             new SshKeys(machine).unshareKnownHosts();
             new DeviceShare(machine).switchOff();
             beginAnew(kept, conf, operator);
             new CatchUp(machine).forgetRemoval();
-            operator.tell("node '" + name + "' is on its own"
-                    + (isRemoved ? "" : "; if the cluster still lists it, run 'pvecm delnode " + name + "' there"));
+            operator.tell("node '" + name + "' is now standalone"
+                    + (isRemoved
+                            ? ""
+                            : "; if the cluster still lists it, run 'pvecm delnode " + name + "' on a cluster node"));
         }
     }
 

@@ -27,8 +27,9 @@ import org.quorate.management.host.MachineLock;
 import org.quorate.management.peer.ApiJson;
 
 /**
- * {@code pvecm address}. Engines take a new link or the end of one while they run, but no other address on a link. Each step here leaves the ring
- * with a link that all have seen working, so it may be broken off anywhere.
+ * Implements {@code pvecm address}. A running corosync can add or remove a link, but cannot change an address on a
+ * link. Every step here leaves the cluster with a link that all nodes have verified, so the command may be interrupted
+ * at any point.
  */
 public final class LinkChange implements AutoCloseable {
     public static final Signature PARAMETERS =
@@ -41,7 +42,7 @@ public final class LinkChange implements AutoCloseable {
     private final ConfChange change;
     private final Operator operator;
 
-    /** For who has the {@link MachineLock}. */
+    /** Takes the cluster-wide lock on corosync.conf. The caller must hold the {@link MachineLock}. */
     public LinkChange(Machine machine, Operator operator) throws IOException {
         this.machine = machine;
         ClusterConf _ = requirePossible(machine);
@@ -49,17 +50,17 @@ public final class LinkChange implements AutoCloseable {
         this.change = ConfChange.begin(machine, operator);
     }
 
-    /** The cluster's configuration, if its links can be changed now. */
+    /** Returns the cluster's configuration, or throws if its links cannot be changed now. */
     public static ClusterConf requirePossible(Machine machine) throws IOException {
         ClusterConf conf = machine.etcPve().requireCluster();
         if (!conf.totem("transport", "knet").equals("knet")) {
-            throw new Refusal("only the transport knet can change its links while it runs");
+            throw new Refusal("links can be changed at run time only with the knet transport");
         }
         new EveryNode(machine).requireOnline(conf);
         return conf;
     }
 
-    /** Of words like {@code NODE=ADDRESS}. */
+    /** Parses arguments of the form {@code NODE=ADDRESS}. */
     public static Map<String, String> addresses(List<String> words) throws Refusal {
         Map<String, String> addresses = new TreeMap<>();
         for (String word : words) {
@@ -73,7 +74,11 @@ public final class LinkChange implements AutoCloseable {
         return addresses;
     }
 
-    /** @param addresses of every node, by its name */
+    /**
+     * Adds a link.
+     *
+     * @param addresses the address of every node by node name
+     */
     public void add(int link, Map<String, String> addresses) throws IOException {
         requireNew(machine.etcPve().conf(), link, addresses);
         add(link, addresses, Map.of());
@@ -81,14 +86,14 @@ public final class LinkChange implements AutoCloseable {
 
     public static void requireNew(ClusterConf conf, int link, Map<String, String> addresses) throws Refusal {
         if (conf.links().contains(link)) {
-            throw new Refusal("the cluster has a link " + link + " already");
+            throw new Refusal("the cluster already has link " + link);
         }
         if (!addresses
                         .keySet()
                         .equals(conf.nodes().stream().map(ListedNode::name).collect(Collectors.toSet()))
                 || Set.copyOf(addresses.values()).size() != addresses.size()) {
             throw new Refusal(
-                    "give NODE=ADDRESS, with an address of its own, for each of " + ListedNode.names(conf.nodes()));
+                    "specify NODE=ADDRESS, with a distinct address, for each of " + ListedNode.names(conf.nodes()));
         }
     }
 
@@ -104,21 +109,23 @@ public final class LinkChange implements AutoCloseable {
         } catch (IOException e) {
             machine.threads().clearInterrupt();
             change.publish(conf -> conf.removeLink(link));
-            throw new Refusal(
-                    Refusal.of(e).text() + "\nLink " + link + " is taken away again. Check the addresses, and UDP port "
-                            + options.getOrDefault(
-                                    "mcastport", KeyValues.defaults().at(link).text(LinkKeys.MCASTPORT))
-                            + " in the firewalls; the rules of 'quorate firewall' need --allow for new addresses.");
+            throw new Refusal(Refusal.of(e).text() + "\nLink " + link
+                    + " has been removed again. Check the addresses, and open UDP port "
+                    + options.getOrDefault(
+                            "mcastport", KeyValues.defaults().at(link).text(LinkKeys.MCASTPORT))
+                    + " in the firewalls; the rules of 'quorate firewall' need --allow for new addresses.");
         }
         operator.tell("link " + link + " works between all nodes");
     }
 
-    /** The other links; refuses if there is none, or not this one. */
+    /** Returns the links that remain without this one. Throws if the link does not exist or is the only one. */
     public static SortedSet<Integer> remaining(ClusterConf conf, int link) throws Refusal {
         SortedSet<Integer> others = conf.links();
         if (!others.remove(link) || others.isEmpty()) {
             throw new Refusal(
-                    others.isEmpty() ? "link " + link + " is the only one" : "the cluster has no link " + link);
+                    others.isEmpty()
+                            ? "link " + link + " is the only link of the cluster"
+                            : "the cluster has no link " + link);
         }
         return others;
     }
@@ -137,7 +144,9 @@ public final class LinkChange implements AutoCloseable {
         new EveryNode(machine).require(change.publish(conf -> conf.removeLink(link)), others);
     }
 
-    /** The link that would carry the ring during a {@link #move}; refuses one that cannot be made. */
+    /**
+     * Returns the spare link that would carry the traffic during a {@link #move}. Throws if the move is not possible.
+     */
     public static int spareFor(ClusterConf conf, int link, Map<String, String> changed) throws IOException {
         if (!conf.links().contains(link)) {
             throw new Refusal("the cluster has no link " + link);
@@ -151,7 +160,10 @@ public final class LinkChange implements AutoCloseable {
                 .orElseThrow(() -> new Refusal("all 8 links are in use; remove this one, and add it again"));
     }
 
-    /** A spare link with the new addresses carries the ring meanwhile, and proves them first. The same call continues an interrupted move. */
+    /**
+     * Changes the addresses of a link. A spare link with the new addresses verifies them first, and carries the traffic
+     * during the change. The same call continues an interrupted move.
+     */
     public void move(int link, Map<String, String> changed) throws IOException {
         ClusterConf conf = machine.etcPve().conf();
         JsonNode stored = storedMove();
@@ -183,11 +195,11 @@ public final class LinkChange implements AutoCloseable {
             }
             remove(spare);
         } catch (IOException e) {
-            throw new Refusal(Refusal.of(e).text() + "\nThe ring works, with the new addresses on link " + spare
-                    + ". Run the same command again, or go on with 'pvecm address add' and 'remove'.");
+            throw new Refusal(Refusal.of(e).text() + "\nThe cluster is running, with the new addresses on link " + spare
+                    + ". Run the same command again, or continue with 'pvecm address add' and 'pvecm address remove'.");
         }
         operator.tell(
-                "If a node's name resolves to its old address, correct /etc/hosts, then run 'systemctl restart pve-cluster' and 'pvecm updatecerts --force' there.");
+                "If a node's name resolves to its old address, correct /etc/hosts, then run 'systemctl restart pve-cluster' and 'pvecm updatecerts --force' on that node.");
     }
 
     private JsonNode storedMove() throws IOException {

@@ -21,7 +21,10 @@ import org.quorate.management.keys.SshKeys;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.Ring;
 
-/** {@code pvecm delnode} (spec 70 §1.7; docs/operating/differences.md 26). The node's entry goes last, so one that was broken off can be run again. */
+/**
+ * Implements {@code pvecm delnode} (spec 70 §1.7; docs/operating/differences.md 26). The node's entry is removed last,
+ * so an interrupted command can be run again.
+ */
 public final class Removal {
     private static final int RING_SECONDS = 60;
 
@@ -37,14 +40,18 @@ public final class Removal {
         this.ring = machine.ring();
     }
 
-    /** @param name of the node, or of one of its addresses */
+    /**
+     * Removes a node from the cluster.
+     *
+     * @param name the name of the node, or one of its addresses
+     */
     public void run(String name, Operator operator) throws IOException {
         if (name.equals(machine.name()) || find(name).name().equals(machine.name())) {
             throw new Refusal("Cannot delete myself from cluster!");
         }
         if (etcPve.conf().hasQuorumDevice() && !operator.wantsClassic()) {
             throw new Refusal(
-                    "the cluster has a QDevice, which counts on the number of nodes; first run 'pvecm qdevice remove'");
+                    "the cluster has a QDevice, which depends on the number of nodes; first run 'pvecm qdevice remove'");
         }
         if (ring.lacksQuorum()) {
             operator.advise("If the missing nodes are switched off, run 'pvecm expected "
@@ -90,7 +97,10 @@ public final class Removal {
                 .orElseThrow(() -> new Refusal(kind, "Node/IP: " + name + " is not a known host of the cluster."));
     }
 
-    /** A node that is not in the ring cannot lose its votes in steps, because it would not hear of them. */
+    /**
+     * Returns whether removing the node could cause a split brain. A node outside the ring cannot lose its votes in
+     * steps, because it would not receive those steps.
+     */
     private boolean couldSplit(ListedNode node) throws IOException {
         return !VoteSteps.of(etcPve.conf(), node).canLoseAtOnce(node.votes())
                 && !ring.members().contains(node.id());
@@ -98,20 +108,22 @@ public final class Removal {
 
     private static String splitWarning(ListedNode node) {
         return "node '" + node.name() + "' has " + node.votes()
-                + " votes and is not in the ring. If it is only cut off, it can be quorate with nodes that miss its removal.";
+                + " votes and is offline. If it is only unreachable, it can form a second quorum"
+                + " with nodes that miss its removal (split brain).";
     }
 
     private void evict(ListedNode node, ConfChange change, Operator operator) throws IOException {
         boolean isRunning = ring.members().contains(node.id());
-        // An interrupted command may have taken the votes in corosync.conf a moment ago, before the ring has reloaded
-        // it.
+        // An interrupted command may have removed the votes from corosync.conf a moment ago, before the ring has
+        // reloaded it.
         if (isRunning && (node.votes() > 0 || hasVotesInRing(node))) {
             requireQuorumWithout(node);
-            // so the rest does not miss its vote, and it can never be quorate with the file that it keeps
-            operator.advise("taking the votes of node '" + node.name() + "'");
+            // The node loses its votes first. The other nodes then do not miss them, and the node can never be quorate
+            // with the corosync.conf that it keeps.
+            operator.advise("removing the votes of node '" + node.name() + "'");
             new VoteChange(machine, change).set(node.name(), 0);
             if (node.votes() == 0 && hasVotesInRing(node)) {
-                // A reload also takes votes that were set at run time.
+                // A reload also resets votes that were set at run time.
                 change.publish(_ -> {});
             }
             etcPve.awaitWritable(RING_SECONDS);
@@ -121,7 +133,7 @@ public final class Removal {
             ring.kill(node.id(), "removed by pvecm delnode; run 'pvecm leave' here");
             if (!machine.time().upTo(RING_SECONDS, () -> !ring.members().contains(node.id()))) {
                 throw new Refusal(
-                        "node '" + node.name() + "' is still in the ring; switch it off, and run this command again");
+                        "node '" + node.name() + "' is still a member; switch it off, and run this command again");
             }
             etcPve.awaitWritable(RING_SECONDS);
         } else if (operator.wantsClassic()) {
@@ -142,7 +154,10 @@ public final class Removal {
         }
     }
 
-    /** Not while it has guests: their ids would be free, though their disks are there. */
+    /**
+     * Archives the directory of a removed node, unless it contains guests. Their ids would become free although their
+     * disks still exist.
+     */
     private void archive(String name, Operator operator) throws IOException {
         Path directory = EtcPve.NODES.resolve(name);
         if (ValueFormat.NODE.objection("node", name) != null || !files.isDirectory(directory)) {
@@ -158,8 +173,9 @@ public final class Removal {
             etcPve.moveAll(directory, archive);
             operator.tell("moved " + directory + " to " + archive);
         } else {
-            operator.warn(directory
-                    + " stays, for it has guests: move their files to another node's directory, then remove it");
+            operator.warn(
+                    directory
+                            + " was kept because it contains guests: move their files to another node's directory, then remove it");
         }
     }
 }

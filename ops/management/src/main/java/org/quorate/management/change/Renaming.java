@@ -18,9 +18,12 @@ import org.quorate.management.keys.NodeFiles;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.spi.FileAccess;
 
-/** {@code pvecm rename}: of the node on which it runs. One that was broken off goes on when it is run again. */
+/**
+ * Implements {@code pvecm rename}, which renames the node that it runs on. Running the command again continues an
+ * interrupted rename.
+ */
 public final class Renaming {
-    /** Has the old name until all is done. */
+    /** A file that holds the old name until the rename is complete. */
     private static final Path FORMER = StandardPaths.PMXCFS_STATE.resolve("renamed-from");
 
     private static final int START_SECONDS = 60;
@@ -52,15 +55,15 @@ public final class Renaming {
             new NodeFiles(machine).update(true, "", operator);
             new SshKeys(machine).forgetFormerName(old, operator);
             files.delete(FORMER);
-            operator.tell("node '" + old + "' is '" + name
-                    + "' now. Files that name it, such as storage.cfg and HA rules, are not changed.");
+            operator.tell("node '" + old + "' is now '" + name
+                    + "'. Files that refer to the old name, such as storage.cfg and HA rules, were not changed.");
         }
     }
 
     private void renameInRing(String old, String name, Operator operator) throws IOException {
         ClusterConf before = etcPve.requireCluster();
         if (before.node(name).isPresent() || files.exists(EtcPve.NODES.resolve(name))) {
-            throw new Refusal("the name '" + name + "' is in corosync.conf or in " + EtcPve.NODES + " already");
+            throw new Refusal("the name '" + name + "' already exists in corosync.conf or in " + EtcPve.NODES);
         }
         ListedNode _ = before.requiredNode(old);
         IpAddress address = machine.addressOf(name).orElse(null);
@@ -71,7 +74,7 @@ public final class Renaming {
         try (ConfChange change = ConfChange.begin(machine, operator)) {
             files.replace(FORMER, old, "rw-------");
             try {
-                // the engine finds itself in the file by the machine's name
+                // corosync finds its own entry in corosync.conf by the host name.
                 setHostName(name);
                 new EveryNode(machine).require(change.publish(conf -> conf.rename(old, name)), before.links());
             } catch (IOException e) {
@@ -82,12 +85,12 @@ public final class Renaming {
                     change.publish(conf -> conf.rename(name, old));
                 }
                 files.delete(FORMER);
-                throw new Refusal("the node has its old name again");
+                throw new Refusal("the rename was rolled back; the node has its old name again");
             }
         }
     }
 
-    /** A domain behind it stays. */
+    /** Sets the host name and keeps its domain, if it has one. */
     private void setHostName(String name) throws IOException {
         Path file = Path.of("/etc/hostname");
         Matcher domain = Pattern.compile("(?m)^[\\w-]+(\\.\\S+)").matcher(files.text(file));

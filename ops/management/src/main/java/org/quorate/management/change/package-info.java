@@ -1,4 +1,4 @@
-/** All other changes of a cluster. */
+/** The operations that change a cluster, except for joins. */
 @NullMarked
 package org.quorate.management.change;
 

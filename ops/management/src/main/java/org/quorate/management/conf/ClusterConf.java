@@ -19,7 +19,10 @@ import org.quorate.management.GivenLink;
 import org.quorate.management.Refusal;
 import org.quorate.qdevice.server.ServerSettings;
 
-/** A corosync.conf that is being changed (spec 70 §2). What is not changed stays as it is, comments too. Touches no file. */
+/**
+ * An editable corosync.conf (spec 70 §2). Everything that is not edited is preserved, including comments. This class
+ * does no file I/O.
+ */
 public final class ClusterConf {
     private final ConfDocument document;
 
@@ -27,7 +30,11 @@ public final class ClusterConf {
         this.document = document;
     }
 
-    /** @param file for messages */
+    /**
+     * Parses a corosync.conf.
+     *
+     * @param file the file name, used in error messages
+     */
     public static ClusterConf parse(String file, byte[] content) throws Refusal {
         try {
             ClusterConf conf = new ClusterConf(ConfDocument.parse(file, content));
@@ -38,12 +45,12 @@ public final class ClusterConf {
         } catch (ConfSyntaxException e) {
             throw new Refusal(e.text());
         } catch (NumberFormatException e) {
-            throw new Refusal(file + ": a nodeid, quorum_votes, linknumber or config_version is no number ("
+            throw new Refusal(file + ": a nodeid, quorum_votes, linknumber or config_version is not a number ("
                     + e.getMessage() + ')');
         }
     }
 
-    /** Of a new cluster (spec 70 §2.4). */
+    /** Returns the corosync.conf of a new cluster (spec 70 §2.4). */
     public static ClusterConf create(
             String cluster, ListedNode first, Map<Integer, GivenLink> links, int tokenCoefficient) throws Refusal {
         StringBuilder interfaces = new StringBuilder();
@@ -91,7 +98,9 @@ public final class ClusterConf {
         return document.root();
     }
 
-    /** Of {@code totem.interface}, say; none if the outer one is missing. */
+    /**
+     * Returns nested sections, such as {@code totem.interface}. The result is empty if the outer section is missing.
+     */
     public List<Section> sections(String outer, String inner) {
         return root().sections(outer).stream()
                 .flatMap(section -> section.sections(inner).stream())
@@ -125,7 +134,7 @@ public final class ClusterConf {
         return deviceNet().stream().anyMatch(net -> net.value("second_host") != null);
     }
 
-    /** Of the quorum device, which the first brings with it (spec 70 §1.12). */
+    /** Adds a qnetd server. Adding the first server also creates the {@code quorum.device} section (spec 70 §1.12). */
     public void addServer(String host, int port, boolean isSecond, String tls) throws Refusal {
         if (isSecond ? deviceNet().isEmpty() : hasQuorumDevice()) {
             throw new Refusal(isSecond ? "No QDevice configured!" : "QDevice already configured!");
@@ -142,7 +151,7 @@ public final class ClusterConf {
         Section net = deviceNet().getFirst();
         if (host.equals(net.value("host"))
                 && value(net, "port", Integer.toString(ServerSettings.PORT)).equals(Integer.toString(port))) {
-            throw new Refusal(host + " is the first server already");
+            throw new Refusal(host + " is already the first qnetd server");
         }
         String prefix = isSecond ? "second_" : "";
         net.set(prefix + "host", host);
@@ -171,7 +180,7 @@ public final class ClusterConf {
         return node(name).orElseThrow(() -> new Refusal("unknown node '" + name + "'"));
     }
 
-    /** Of all nodes. */
+    /** Returns the sum of the votes of all nodes. */
     public int votes() {
         return nodes().stream().mapToInt(ListedNode::votes).sum();
     }
@@ -191,7 +200,7 @@ public final class ClusterConf {
                 addresses);
     }
 
-    /** Adds the node, or changes the one of its name. */
+    /** Adds the node, or updates the node of the same name. */
     public void put(ListedNode node) throws Refusal {
         Section list = required("nodelist");
         Section section = sectionOf(node.name()).orElseGet(() -> list.addSection("node"));
@@ -201,7 +210,7 @@ public final class ClusterConf {
         node.addresses().forEach((link, address) -> section.set(addressKey(link), address));
     }
 
-    /** So that it has the default, one vote. */
+    /** Removes {@code quorum_votes} from a node, so that it has the default of one vote. */
     public void dropVotesKey(String name) {
         sectionOf(name).ifPresent(section -> section.remove("quorum_votes"));
     }
@@ -222,14 +231,14 @@ public final class ClusterConf {
 
     // ---- links
 
-    /** On which any node has an address. */
+    /** Returns the links on which at least one node has an address. */
     public SortedSet<Integer> links() {
         return nodes().stream()
                 .flatMap(node -> node.addresses().keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The links that have a section. */
+    /** Returns the links that have an {@code interface} section. */
     SortedSet<Integer> interfaces() {
         return sections("totem", "interface").stream()
                 .map(ClusterConf::linkNumber)
@@ -240,7 +249,7 @@ public final class ClusterConf {
         return Integer.parseInt(value(link, "linknumber", value(link, "ringnumber", "0")));
     }
 
-    /** The keys of a link's section. */
+    /** Returns the entries of a link's {@code interface} section. */
     public Map<String, String> linkOptions(int link) {
         Map<String, String> options = new TreeMap<>();
         for (Section section : sections("totem", "interface")) {
@@ -253,9 +262,13 @@ public final class ClusterConf {
         return options;
     }
 
-    /** @param addresses of every node, by its name */
+    /**
+     * Adds a link.
+     *
+     * @param addresses the address of every node by node name
+     */
     public void addLink(int link, Map<String, String> addresses, Map<String, String> options) throws Refusal {
-        // all links have a section, or none (spec 70 §2.5)
+        // Either all links have a section, or none has (spec 70 §2.5).
         if (!interfaces().isEmpty() || !options.isEmpty()) {
             Section section = required("totem").addSection("interface");
             options.forEach(section::set);

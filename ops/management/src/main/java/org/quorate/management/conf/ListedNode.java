@@ -5,17 +5,17 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * A node as the node list has it.
+ * An entry of the node list in corosync.conf.
  *
- * @param id unsigned; 0 if the list gives none
- * @param addresses or names, by link
+ * @param id the unsigned node id, or 0 if the list gives none
+ * @param addresses the addresses or host names by link number
  */
 public record ListedNode(String name, int id, int votes, SortedMap<Integer, String> addresses) {
     public ListedNode withVotes(int others) {
         return new ListedNode(name, id, others, addresses);
     }
 
-    /** With commas between them. */
+    /** Returns the names of the nodes, separated by commas. */
     public static String names(List<ListedNode> nodes) {
         return nodes.stream().map(ListedNode::name).collect(Collectors.joining(", "));
     }

@@ -19,7 +19,10 @@ import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
 
-/** What a new node's entry is to be, or why it can have none (spec 70 §1.6, §2.5). Changes nothing. */
+/**
+ * Plans the node list entry of a new node, or explains why the node cannot be added (spec 70 §1.6, §2.5). It changes
+ * nothing.
+ */
 public final class NodeAddition {
     public static final Signature PARAMETERS = Signature.ofNode(0)
             .required("node", ValueFormat.NODE)
@@ -29,7 +32,10 @@ public final class NodeAddition {
 
     private NodeAddition() {}
 
-    /** Unlike the original it also refuses a node id that is taken, and a taken address that comes as {@code new_node_ip}. */
+    /**
+     * Returns the entry for a new node. Unlike Proxmox's pvecm, it also rejects a node id that is in use, and an
+     * address in use that is passed as {@code new_node_ip}.
+     */
     public static ListedNode plan(ClusterConf conf, Given given) throws Refusal {
         if (given.number("apiversion", 0) < 0) {
             throw new Refusal("error: unsupported old API version on joining node (" + given.text("apiversion")
@@ -65,7 +71,7 @@ public final class NodeAddition {
         return new ListedNode(name, id, given.number("votes", 1), addresses);
     }
 
-    /** That no node but the named one has any of the addresses. */
+    /** Verifies that no node other than the named one uses any of the addresses. */
     public static void requireFree(ClusterConf conf, String name, Collection<String> addresses) throws Refusal {
         for (ListedNode other : conf.nodes()) {
             for (var used : other.addresses().entrySet()) {
@@ -147,7 +153,7 @@ public final class NodeAddition {
         }
     }
 
-    /** What the joiner is told of a file that is not wrong, but unwise. */
+    /** Returns warnings for the joining node about settings that are valid but risky. */
     public static List<String> warnings(ClusterConf conf, Function<String, Optional<IpAddress>> resolver) {
         List<String> warnings = new ArrayList<>();
         if (!conf.totem("secauth", "").equals("on")
@@ -173,12 +179,12 @@ public final class NodeAddition {
         return warnings;
     }
 
-    /** What a lost node will mean, if it means that the others cannot write. */
+    /** Returns a warning if the failure of a single node can leave the others without quorum. */
     public static Optional<String> frailty(ClusterConf conf) {
         int most = conf.nodes().stream().mapToInt(ListedNode::votes).max().orElse(0);
         return conf.nodes().size() == 1 || conf.hasQuorumDevice() || 2 * (conf.votes() - most) > conf.votes()
                 ? Optional.empty()
                 : Optional.of("with " + conf.nodes().size()
-                        + " nodes, one that is down can make /etc/pve read-only on the rest");
+                        + " nodes, the failure of one node can make /etc/pve read-only on the rest");
     }
 }

@@ -13,7 +13,11 @@ public final class VoteSteps {
     /** Bit n is set if some of the other nodes have exactly n votes together. */
     private final BigInteger sums;
 
-    /** @param others the votes of each other listed node, running or not */
+    /**
+     * Creates the steps for one node.
+     *
+     * @param others the votes of each other listed node, running or not
+     */
     VoteSteps(List<Integer> others) {
         otherVotes = others.stream().mapToInt(Integer::intValue).sum();
         sums = others.stream().reduce(BigInteger.ONE, (set, votes) -> set.or(set.shiftLeft(votes)), BigInteger::or);

@@ -1,4 +1,4 @@
-/** What is to become of corosync.conf; touches no file. */
+/** Plans and applies edits to corosync.conf in memory. This package does no file I/O. */
 @NullMarked
 package org.quorate.management.conf;
 

@@ -16,7 +16,10 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.Transport;
 import org.quorate.management.Subnet;
 
-/** The ports that are guarded, and who may reach each. Everybody else is dropped there; other ports are left alone. */
+/**
+ * The guarded ports, and the sources that may reach each of them. Packets from all other sources are dropped at these
+ * ports. Other ports are not affected.
+ */
 public final class AllowList {
     private static final Comparator<Subnet> ORDER = Comparator.comparing(
                     (Subnet source) -> source.address().isV6())
@@ -25,14 +28,16 @@ public final class AllowList {
 
     private final SortedMap<Port, SortedSet<Subnet>> sources = new TreeMap<>();
 
-    /** Guards the port, and lets these in besides those that may already. */
+    /** Guards a port, and allows these sources in addition to those that are already allowed. */
     public AllowList guard(Port port, Collection<Subnet> allowed) {
         sources.computeIfAbsent(port, _ -> new TreeSet<>(ORDER))
                 .addAll(allowed.stream().map(Subnet::masked).toList());
         return this;
     }
 
-    /** Guards each link's port for the addresses that the nodes have on that link, and for some more. */
+    /**
+     * Guards the port of each link, and allows the addresses that the nodes have on that link plus the given networks.
+     */
     public AllowList guardRing(ClusterConfiguration cluster, Collection<Subnet> more) {
         for (LinkParameters link : cluster.knet().links()) {
             List<Subnet> allowed = Stream.concat(
@@ -43,14 +48,14 @@ public final class AllowList {
                     .toList();
             guard(Port.udp(link.port()), allowed);
             if (cluster.transport() == Transport.UDP && link.port() > 1) {
-                // nodes send from it
+                // With the udp transport, nodes send from the next lower port.
                 guard(Port.udp(link.port() - 1), allowed);
             }
         }
         return this;
     }
 
-    /** On all links. */
+    /** Returns the addresses of all nodes on all links. */
     public static List<Subnet> addressesOf(ClusterConfiguration cluster) {
         return cluster.members().stream()
                 .flatMap(member -> member.addresses().stream())
@@ -63,7 +68,7 @@ public final class AllowList {
         return List.copyOf(sources.keySet());
     }
 
-    /** IPv4 first; none of a port that is not guarded. */
+    /** Returns the allowed sources of a port, IPv4 first. The result is empty if the port is not guarded. */
     public List<Subnet> sources(Port port) {
         return List.copyOf(sources.getOrDefault(port, Collections.emptySortedSet()));
     }
@@ -74,7 +79,9 @@ public final class AllowList {
                 .toList();
     }
 
-    /** How these rules, if they are the loaded ones, fall short of the wanted ones: a sentence each. */
+    /**
+     * Returns one sentence for each difference between these rules, which are the loaded ones, and the wanted rules.
+     */
     public List<String> differencesTo(AllowList wanted) {
         List<String> differences = new ArrayList<>();
         for (Port port : wanted.ports()) {
@@ -87,16 +94,17 @@ public final class AllowList {
             theirs.stream()
                     .filter(source -> !mine.contains(source))
                     .forEach(source -> differences.add(source.text()
-                            + (covers(mine, source) ? " has no rule of its own at " : " is shut out of ")
+                            + (covers(mine, source) ? " has no rule of its own at " : " is blocked at ")
                             + port));
             mine.stream()
                     .filter(source -> !theirs.contains(source))
                     .forEach(source -> differences.add(
-                            source.text() + " is let in at " + port + ", but is neither a node nor named by --allow"));
+                            source.text() + " is allowed at " + port + ", but is neither a node nor named by --allow"));
         }
         ports().stream()
                 .filter(port -> !wanted.sources.containsKey(port))
-                .forEach(port -> differences.add(port + " is guarded, but is neither a link's nor named by --guard"));
+                .forEach(port ->
+                        differences.add(port + " is guarded, but is neither the port of a link nor named by --guard"));
         return differences;
     }
 

@@ -3,25 +3,25 @@ package org.quorate.management.firewall;
 import java.util.List;
 import java.util.Optional;
 
-/** How rules are written for one packet filter, and read from it. It runs nothing. */
+/** Writes and parses the rule syntax of one packet filter. It runs no programs. */
 public interface Dialect {
     List<Dialect> ALL = List.of(new Nftables(), Xtables.iptables(), Xtables.ebtables());
 
-    /** As {@code --format} takes it. */
+    /** Returns the name that {@code --format} accepts. */
     String name();
 
-    /** The program that takes a script on its standard input. */
+    /** Returns the command that runs a script from its standard input. */
     List<String> interpreter();
 
-    /** Replaces our rules by these, and touches no others. */
+    /** Returns a script that replaces Quorate's rules with these, and leaves all other rules alone. */
     String script(AllowList rules);
 
-    /** The script that takes our rules away, if there are any. */
+    /** Returns a script that removes Quorate's rules, if there are any. */
     String removal();
 
-    /** The commands whose outputs {@link #read} takes. */
+    /** Returns the commands whose output {@link #read} parses. */
     List<List<String>> listings();
 
-    /** Empty if there is no table or chain of ours. */
+    /** Parses the loaded rules. Returns nothing if Quorate's table or chain does not exist. */
     Optional<LoadedRules> read(List<String> listings);
 }

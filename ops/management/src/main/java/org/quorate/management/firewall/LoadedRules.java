@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.management.Subnet;
 
-/** What a packet filter has in our table or chain, put together from its listing, rule by rule in their order. */
+/** The rules in Quorate's table or chain of a packet filter, built from its listing one rule at a time, in order. */
 public final class LoadedRules {
     private final AllowList accepted = new AllowList();
     private final Set<Port> droppedV4 = new TreeSet<>();
@@ -18,7 +18,7 @@ public final class LoadedRules {
     void accept(Port port, String source) {
         Subnet subnet = Subnet.parseOrAddress(source);
         if (subnet == null) {
-            oddities.add("a rule for " + source + " is not of this command");
+            oddities.add("a rule for " + source + " was not created by 'quorate firewall'");
         } else if (!dropped(subnet.address().isV6()).contains(port)) {
             accepted.guard(port, List.of(subnet));
         }
@@ -29,25 +29,25 @@ public final class LoadedRules {
     }
 
     void foreign(String rule) {
-        oddities.add("the rule '" + rule + "' is not of this command");
+        oddities.add("the rule '" + rule + "' was not created by 'quorate firewall'");
     }
 
     void unhooked() {
-        oddities.add("incoming packets do not pass the rules");
+        oddities.add("the rules are not applied to incoming packets");
     }
 
     private Set<Port> dropped(boolean isV6) {
         return isV6 ? droppedV6 : droppedV4;
     }
 
-    /** A port counts as guarded if strangers of both families are dropped. */
+    /** Returns the effective rules. A port counts as guarded if unknown sources are dropped for both IPv4 and IPv6. */
     public AllowList allowList() {
         AllowList guarded = new AllowList();
         droppedV4.stream().filter(droppedV6::contains).forEach(port -> guarded.guard(port, accepted.sources(port)));
         return guarded;
     }
 
-    /** What somebody else has changed, so that {@link #allowList} does not tell all. */
+    /** Returns the changes that somebody else has made, which {@link #allowList} does not reflect. */
     public List<String> oddities() {
         return oddities.stream().distinct().toList();
     }

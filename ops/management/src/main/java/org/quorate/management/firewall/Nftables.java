@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.management.Subnet;
 
-/** A table of our own, replaced in one transaction. What it accepts, other tables may still drop. */
+/**
+ * Keeps the rules in a separate nftables table, which is replaced in one transaction. Other tables may still drop a
+ * packet that this table accepts.
+ */
 final class Nftables implements Dialect {
     private static final String TABLE = "table inet quorate";
     private static final String LOOPBACK = "iif \"lo\" accept";
@@ -39,7 +42,10 @@ final class Nftables implements Dialect {
         return removal() + TABLE + " {\n\tchain input {\n\t\t" + String.join("\n\t\t", lines) + "\n\t}\n}\n";
     }
 
-    /** Networks stay out of the set: nft would merge its elements into ranges, and they could not be compared any more. */
+    /**
+     * Returns the accept rules for these sources. Networks are kept out of the set, because nft would merge its
+     * elements into ranges, which could no longer be compared.
+     */
     private static List<String> accepting(String match, List<Subnet> sources) {
         String set =
                 sources.stream().filter(Subnet::isOneAddress).map(Subnet::text).collect(Collectors.joining(", "));
@@ -52,7 +58,7 @@ final class Nftables implements Dialect {
                 .toList();
     }
 
-    /** The table is declared first, since one that is not there cannot be deleted. */
+    /** The script declares the table first, because deleting a table that does not exist fails. */
     @Override
     public String removal() {
         return TABLE + "\ndelete " + TABLE + '\n';

@@ -14,9 +14,12 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.linux.LinuxMachine;
 
-/** One of this machine's packet filters, by its own programs. */
+/** One of this machine's packet filters, controlled through its command-line tools. */
 public record PacketFilter(Dialect dialect) {
-    /** Those that have a table or chain of ours. One that cannot be asked is told of, and must not keep the others from use. */
+    /**
+     * Returns the packet filters that contain Quorate's table or chain. A filter that cannot be queried causes only a
+     * warning, so that the others remain usable.
+     */
     public static List<PacketFilter> inUse(Operator operator) throws IOException {
         List<PacketFilter> found = new ArrayList<>();
         for (Dialect dialect : Dialect.ALL) {
@@ -26,7 +29,8 @@ public record PacketFilter(Dialect dialect) {
                     found.add(filter);
                 }
             } catch (Refusal failed) {
-                operator.warn("cannot tell whether " + dialect.name() + " has rules of ours: " + failed.text());
+                operator.warn(
+                        "cannot determine whether " + dialect.name() + " contains Quorate's rules: " + failed.text());
             }
         }
         return found;

@@ -2,9 +2,13 @@ package org.quorate.management.firewall;
 
 import java.util.Locale;
 
-/** @param protocol {@code udp} or {@code tcp} */
+/**
+ * A UDP or TCP port.
+ *
+ * @param protocol {@code udp} or {@code tcp}
+ */
 public record Port(String protocol, int number) implements Comparable<Port> {
-    /** Joins, and the dashboard. */
+    /** The port of the API, which serves joins and the dashboard. */
     public static final Port API = tcp(8006);
 
     public static Port udp(int number) {
@@ -15,7 +19,7 @@ public record Port(String protocol, int number) implements Comparable<Port> {
         return new Port("tcp", number);
     }
 
-    /** The ring's first. */
+    /** Orders the UDP ports, which corosync uses, before the TCP ports. */
     @Override
     public int compareTo(Port other) {
         return protocol.equals(other.protocol)

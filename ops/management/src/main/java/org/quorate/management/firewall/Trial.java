@@ -21,17 +21,22 @@ import org.quorate.management.linux.LinuxMachine;
 import org.quorate.posix.file.ExclusiveLock;
 
 /**
- * New rules behind a dead man's switch. The way back is a script in a file; a process of its own runs it when the time is over, unless the
- * file is gone. So it needs neither the command that has loaded the rules nor its session. Whoever touches the file holds the lock.
+ * New firewall rules that are rolled back unless they are confirmed in time (a dead man's switch). The rollback script
+ * is stored in a file. A separate process runs it when the time expires, unless the file has been deleted. The rollback
+ * therefore depends neither on the command that loaded the rules nor on its login session. The file is accessed only
+ * under the lock.
  *
- * @param undo the file; its name has the network namespace, the filter and the end
+ * @param undo the rollback script; its name contains the network namespace, the packet filter and the deadline
  */
 public record Trial(Path undo, Dialect dialect, Instant end) {
     private static final Path DIRECTORY = Path.of("/run/quorate-firewall");
     private static final Path LOCK = DIRECTORY.resolve("lock");
     private static final int LOCK_SECONDS = 60;
 
-    /** Its arguments: seconds, the file, the lock, the interpreter. It says that it runs, and lets go of who has started it. */
+    /**
+     * The shell script of the rollback timer. Its arguments are the seconds, the rollback script, the lock file and the
+     * interpreter. It reports that it is running, and then detaches from its parent.
+     */
     private static final String SWITCH = """
             left=$1 undo=$2 lock=$3
             shift 3
@@ -45,18 +50,18 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
             [ -e "$undo" ] || exit 0
             if said=$("$@" <"$undo" 2>&1); then
                 rm -f "$undo"
-                logger -t quorate "firewall rules were not confirmed; the former ones are back"
+                logger -t quorate "firewall rules were not confirmed; the previous rules have been restored"
             else
-                logger -t quorate -p daemon.err "firewall rules were not confirmed, and cannot be taken back: $said"
+                logger -t quorate -p daemon.err "firewall rules were not confirmed, and the rollback failed: $said"
             fi
             """;
 
-    /** Loads the rules, after the switch is armed. */
+    /** Starts the rollback timer, and then loads the rules. */
     public static Trial begin(PacketFilter filter, AllowList rules, int seconds) throws IOException {
         try (ExclusiveLock _ = lock()) {
             if (pending().isPresent()) {
                 throw new Refusal(
-                        "earlier rules are still on trial: keep them by --confirm, or wait until they are taken back");
+                        "an earlier rule change is not confirmed yet: keep it with --confirm, or wait until it is rolled back");
             }
             Dialect dialect = filter.dialect();
             Instant end = Instant.ofEpochMilli(System.currentTimeMillis()).plusSeconds(seconds);
@@ -77,13 +82,13 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
     private static String wayBack(PacketFilter filter) throws IOException {
         LoadedRules former = filter.loaded().orElse(null);
         if (former != null && !former.oddities().isEmpty()) {
-            throw new Refusal("the loaded rules were changed by somebody else, and could not be put back ("
-                    + former.oddities().getFirst() + "): take them away by --remove first");
+            throw new Refusal("the loaded rules were changed by somebody else, so a rollback could not restore them ("
+                    + former.oddities().getFirst() + "): remove them with --remove first");
         }
         return former == null ? filter.dialect().removal() : filter.dialect().script(former.allowList());
     }
 
-    /** That of this network namespace. */
+    /** Returns the unconfirmed change of this network namespace, if there is one. */
     public static Optional<Trial> pending() throws IOException {
         if (!Files.isDirectory(DIRECTORY)) {
             return Optional.empty();
@@ -103,14 +108,14 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
         return Optional.empty();
     }
 
-    /** Keeps the rules; false if they were taken back before. */
+    /** Keeps the new rules. Returns false if they have already been rolled back. */
     public boolean confirm() throws IOException {
         try (ExclusiveLock _ = lock()) {
             return Files.deleteIfExists(undo);
         }
     }
 
-    /** Now; false if the trial was over. */
+    /** Rolls back the rules now. Returns false if they have already been confirmed or rolled back. */
     public boolean takeBack() throws IOException {
         try (ExclusiveLock _ = lock()) {
             boolean isOpen = Files.exists(undo);
@@ -121,7 +126,7 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
         }
     }
 
-    /** Neither confirmed nor taken back. */
+    /** Returns whether the rules have been neither confirmed nor rolled back. */
     public boolean isOpen() {
         return Files.exists(undo);
     }
@@ -131,30 +136,33 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
         Files.delete(undo);
     }
 
-    /** A script may have been run in part. */
+    /** Rolls back after a failure, because the script may have run in part. */
     private void undoAfter(IOException failure) throws IOException {
         try {
             runUndo();
         } catch (IOException too) {
             Files.deleteIfExists(undo);
-            throw new Refusal(Refusal.of(failure).text() + "\nThe former rules cannot be put back either: "
+            throw new Refusal(Refusal.of(failure).text() + "\nRestoring the previous rules also failed: "
                     + Refusal.of(too).text());
         }
     }
 
-    /** In a scope of its own if there is systemd, which may end all processes of a session with it. */
+    /**
+     * Starts the rollback timer. Under systemd it gets its own scope, because systemd may kill all processes of a login
+     * session when that ends.
+     */
     private void arm(int seconds) throws IOException {
         boolean hasSystemd = Files.isDirectory(Path.of("/run/systemd/system"));
         List<String> scope =
-                List.of("systemd-run", "--scope", "--quiet", "--description=Dead man's switch of quorate firewall");
+                List.of("systemd-run", "--scope", "--quiet", "--description=Rollback timer of quorate firewall");
         if (!(hasSystemd && startSwitch(scope, seconds)) && !startSwitch(List.of(), seconds)) {
             throw new Refusal(
-                    "the dead man's switch does not start, so no rules are loaded: it needs setsid and flock of util-linux");
+                    "cannot start the rollback timer, so no rules were loaded: it needs setsid and flock from util-linux");
         }
     }
 
     private boolean startSwitch(List<String> wrapper, int seconds) throws IOException {
-        // From a file: systemd-run would put its own values in the place of the variables of a command line.
+        // The script runs from a file, because systemd-run would expand the variables in a command line itself.
         Path script = DIRECTORY.resolve("switch");
         LinuxMachine.INSTANCE.files().replace(script, SWITCH, "rw-------");
         List<String> words = Stream.of(
@@ -173,7 +181,7 @@ public record Trial(Path undo, Dialect dialect, Instant end) {
         }
     }
 
-    /** Each network namespace has rules of its own, and all share /run. */
+    /** Returns the file name prefix of this network namespace. Each namespace has its own rules, but all share /run. */
     private static String prefix() throws IOException {
         return "undo-"
                 + Files.readSymbolicLink(Path.of("/proc/self/ns/net"))

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import org.quorate.base.IpAddress;
 
 /**
- * iptables or ebtables: a chain of our own, made by a shell script. A port's drop is added after its exceptions, so no node is shut out
- * while the script runs. Known senders return to the chain INPUT, where other rules may still drop them.
+ * Keeps the rules in a separate iptables or ebtables chain, which a shell script builds. The drop rule of a port is
+ * added after its exceptions, so no node is blocked while the script runs. Packets from allowed senders return to the
+ * INPUT chain, where other rules may still drop them.
  */
 final class Xtables implements Dialect {
     private static final String CHAIN = "QUORATE";
@@ -21,9 +22,9 @@ final class Xtables implements Dialect {
     private static final Pattern OPTION = Pattern.compile("(\\S+) (\\S+) ?");
 
     /**
-     * How a rule is written for IPv4 or IPv6.
+     * The rule syntax for IPv4 or IPv6.
      *
-     * @param selector what chooses the family within the program, with a blank behind it
+     * @param selector the option that selects the address family within the program, with a trailing space
      */
     private record Family(boolean isV6, String program, String selector, String protocol, String port, String source) {}
 
@@ -167,7 +168,7 @@ final class Xtables implements Dialect {
         }
     }
 
-    /** Some releases of ebtables print a mask. */
+    /** Converts a netmask, which some releases of ebtables print, into a prefix length. */
     private static String withPrefixLength(String source) {
         int slash = source.indexOf('/');
         IpAddress mask = slash < 0 ? null : IpAddress.parse(source.substring(slash + 1));

@@ -1,4 +1,4 @@
-/** Rules of the packet filter that let only a cluster's own addresses reach its ports. */
+/** Packet filter rules that allow only a cluster's own addresses to reach its ports. */
 @NullMarked
 package org.quorate.management.firewall;
 

@@ -6,11 +6,14 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 
-/** The right to change the cluster's corosync.conf (spec 70 §1.8, §2.6), for who has the {@link MachineLock}. */
+/**
+ * Holds the cluster-wide lock on corosync.conf and publishes new versions of it (spec 70 §1.8, §2.6). The caller must
+ * hold the {@link MachineLock}.
+ */
 public final class ConfChange implements AutoCloseable {
     private static final int RELOAD_SECONDS = 20;
 
-    /** Makes the next version of the present one. */
+    /** Turns the current version of corosync.conf into the next one. */
     @FunctionalInterface
     public interface Edit {
         void apply(ClusterConf conf) throws IOException;
@@ -30,7 +33,8 @@ public final class ConfChange implements AutoCloseable {
     }
 
     /**
-     * Returns when this machine's engine runs with the next version. If a node refuses it, the tree gets the former content back.
+     * Publishes the next version, and returns once the local corosync runs with it. If a node rejects it, the previous
+     * content is restored in {@code /etc/pve}.
      *
      * @return the new version
      */
@@ -45,14 +49,14 @@ public final class ConfChange implements AutoCloseable {
         if (!machine.time().upTo(RELOAD_SECONDS, () -> machine.ring().version() >= next.version())) {
             before.setVersion(next.version() + 1);
             write(before);
-            throw new Refusal("the nodes did not take version " + next.version()
-                    + " of corosync.conf, so the change is taken back;"
-                    + " 'journalctl -u pve-cluster -u corosync' says which one refused it, and why");
+            throw new Refusal("the nodes did not accept version " + next.version()
+                    + " of corosync.conf, so the change was rolled back;"
+                    + " 'journalctl -u pve-cluster -u corosync' shows which node rejected it, and why");
         }
         return next;
     }
 
-    /** Not by way of corosync.conf.new, where an operator may have a draft. */
+    /** Writes corosync.conf without using corosync.conf.new, where an operator may keep a draft. */
     private void write(ClusterConf conf) throws IOException {
         machine.etcPve().write(EtcPve.COROSYNC_CONF, conf.toBytes());
     }

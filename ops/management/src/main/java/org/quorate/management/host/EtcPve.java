@@ -11,13 +11,16 @@ import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.spi.FileAccess;
 
-/** The cluster file system through its mount, be it Quorate's or the original (spec 70 §3). */
+/** Accesses the cluster file system through its mount, whether Quorate or Proxmox's pmxcfs provides it (spec 70 §3). */
 public final class EtcPve {
     public static final Path ROOT = StandardPaths.ETC_PVE;
     public static final Path PRIVATE = ROOT.resolve("priv");
     public static final Path NODES = ROOT.resolve("nodes");
     public static final Path COROSYNC_CONF = ROOT.resolve("corosync.conf");
-    /** Proxmox's temporary files end in {@code .tmp.PID}, too, so ours also name their author. */
+    /**
+     * The infix of temporary file names. Proxmox's temporary files also end in {@code .tmp.PID}, so these names
+     * additionally contain {@code pvecm}.
+     */
     private static final String TEMPORARY = ".pvecm.tmp.";
 
     private static final Path LOCAL = ROOT.resolve("local");
@@ -34,7 +37,10 @@ public final class EtcPve {
         return files.isLink(LOCAL);
     }
 
-    /** Without it the directory looks like a tree with nothing in it. */
+    /**
+     * Throws if the file system is not mounted. Without this check, the mount point would look like an empty
+     * {@code /etc/pve}.
+     */
     public void requireMount() throws IOException {
         if (!isMounted()) {
             throw new Refusal("pve configuration filesystem (pmxcfs) not mounted");
@@ -53,11 +59,13 @@ public final class EtcPve {
         }
     }
 
-    /** Returns when a change has gone through all members, which then have one tree. */
+    /**
+     * Waits until a write has gone through all members, which proves that their copies of {@code /etc/pve} are in sync.
+     */
     public void awaitWritable(int seconds) throws IOException {
         if (!machine.time().upTo(seconds, () -> isQuorate() && takesAChange())) {
-            throw new Refusal(
-                    ROOT + " cannot be written after " + seconds + " s; see 'journalctl -u corosync -u pve-cluster'");
+            throw new Refusal(ROOT + " is still not writable after " + seconds
+                    + " s; see 'journalctl -u corosync -u pve-cluster'");
         }
     }
 
@@ -76,7 +84,7 @@ public final class EtcPve {
         return files.isFile(COROSYNC_CONF);
     }
 
-    /** An empty one outside of a cluster. */
+    /** Returns the cluster's corosync.conf, or an empty one if this node is not in a cluster. */
     public ClusterConf conf() throws IOException {
         return ClusterConf.parse(COROSYNC_CONF.toString(), files.bytes(COROSYNC_CONF));
     }
@@ -90,7 +98,10 @@ public final class EtcPve {
         return conf();
     }
 
-    /** Nobody sees half of it, and it is on this node's disk before what it replaces elsewhere goes. */
+    /**
+     * Writes a file atomically and flushes it to this node's disk, so that the caller can then safely delete another
+     * copy of the data.
+     */
     public void write(Path file, byte[] content) throws IOException {
         files.createParents(file);
         Path temporary = temporary(file);
@@ -103,13 +114,19 @@ public final class EtcPve {
         write(file, text.getBytes(SurrogateEscape.CHARSET));
     }
 
-    /** Not by the pid, which a process on another node may have, too. */
+    /**
+     * Returns a random temporary name. The process id would not be unique, because a process on another node may have
+     * the same one.
+     */
     private Path temporary(Path file) {
         return file.resolveSibling(
                 file.getFileName() + TEMPORARY + machine.random().nextInt(Integer.MAX_VALUE));
     }
 
-    /** Deletes the temporary files that killed commands of any node have left before that time. They may hold private keys. */
+    /**
+     * Deletes the temporary files that killed commands on any node left behind before the given time. They may contain
+     * private keys.
+     */
     public void deleteTemporaryFiles(Instant olderThan) throws IOException {
         for (Path path : files.walk(ROOT)) {
             if (isTemporary(path) && files.status(path).mtime().toInstant().isBefore(olderThan)) {
@@ -118,12 +135,15 @@ public final class EtcPve {
         }
     }
 
-    /** Returns whether {@link #write} has made this file, and it has not been renamed yet. */
+    /** Returns whether this is a file that {@link #write} has created and not yet renamed. */
     public static boolean isTemporary(Path file) {
         return String.valueOf(file.getFileName()).contains(TEMPORARY);
     }
 
-    /** File by file, for a directory with something in it cannot be renamed here. Goes on where it was interrupted. */
+    /**
+     * Moves a directory one file at a time, because pmxcfs cannot rename a directory that is not empty. The same call
+     * continues an interrupted move.
+     */
     public void moveAll(Path from, Path to) throws IOException {
         for (Path path : files.walk(from)) {
             Path target = to.resolve(from.relativize(path));
@@ -133,7 +153,7 @@ public final class EtcPve {
                 files.rename(path, target);
             }
         }
-        // only what is empty: somebody may have put a file there meanwhile
+        // Only empty directories are deleted, because somebody may have created a file in the meantime.
         for (Path left : files.walk(from).reversed()) {
             if (files.isDirectory(left)) {
                 files.delete(left);
@@ -141,7 +161,7 @@ public final class EtcPve {
         }
     }
 
-    /** The files of guests below {@link #NODES} or a node's directory (spec 70 §3.8). */
+    /** Returns the guest configuration files below {@link #NODES} or below a node's directory (spec 70 §3.8). */
     public List<Path> guests(Path below) throws IOException {
         return files.filesBelow(below).stream().filter(EtcPve::isGuest).toList();
     }

@@ -11,8 +11,9 @@ import org.quorate.management.Refusal;
 import org.quorate.management.spi.FileAccess;
 
 /**
- * What a machine had before it joins or leaves a cluster: its tree, its key and its corosync.conf. They are renamed, which needs no room on the
- * disk, and two marks say how far that has come. So whoever finds the work broken off, by a kill or a power cut, can put all back.
+ * Preserves the state of a machine before it joins or leaves a cluster: its pmxcfs database, its authkey and its
+ * corosync.conf. The files are renamed, which needs no disk space, and two marker files record the progress. After a
+ * kill or a power failure, the next process can therefore restore everything.
  */
 public final class FormerState {
     private static final Path DATABASE = StandardPaths.PMXCFS_STATE.resolve("config.db");
@@ -20,9 +21,12 @@ public final class FormerState {
     private static final Path UNFINISHED_BACKUP = BACKUPS.resolve("unfinished");
     private static final int BACKUPS_KEPT = 10;
 
-    /** Files may have been set aside. */
+    /** The marker which says that files may have been set aside. */
     private static final Path BEGUN = StandardPaths.PMXCFS_STATE.resolve("former.begun");
-    /** All have: what stands under their names is new. Without the other mark, what is set aside is no longer needed. */
+    /**
+     * The marker which says that all files have been set aside, so any file under one of the original names is new. If
+     * it exists without {@link #BEGUN}, the files that were set aside are no longer needed.
+     */
     private static final Path ASIDE = StandardPaths.PMXCFS_STATE.resolve("former.aside");
 
     private static final List<Path> FILES = Stream.concat(
@@ -40,17 +44,17 @@ public final class FormerState {
         this.files = machine.files();
     }
 
-    /** Whether {@link #setAside} has been followed by neither {@link #restore} nor {@link #discard}. */
+    /** Returns whether {@link #setAside} has been followed by neither {@link #restore} nor {@link #discard}. */
     public boolean isPending() throws IOException {
         return files.exists(BEGUN);
     }
 
-    /** Returns whether {@link #discard} was interrupted, so that former keys and trees are still on the disk. */
+    /** Returns whether {@link #discard} was interrupted, so that old keys and databases are still on the disk. */
     public boolean isHalfDiscarded() throws IOException {
         return files.exists(ASIDE) && !isPending();
     }
 
-    /** Stops both services and leaves the machine with nothing. */
+    /** Stops corosync and pmxcfs, and moves their state aside. */
     public void setAside(Operator operator) throws IOException {
         discard();
         mark(BEGUN);
@@ -63,7 +67,7 @@ public final class FormerState {
         mark(ASIDE);
     }
 
-    /** Leaves the machine running as it did. */
+    /** Restores the previous state and starts the services again. */
     public void restore() throws IOException {
         if (!isPending()) {
             return;
@@ -79,7 +83,7 @@ public final class FormerState {
         for (Path file : FILES) {
             files.discardUnfinished(file);
             if (files.hasEntry(aside(file))) {
-                // after a power cut the file system has started without it, and made a new one
+                // After a power failure, pmxcfs has started without the file and created a new one.
                 files.deleteTree(file);
                 moveIfThere(aside(file), file);
             }
@@ -91,7 +95,7 @@ public final class FormerState {
         }
     }
 
-    /** The backup of the tree stays. */
+    /** Deletes the files that were set aside. The backup of the database is kept. */
     public void discard() throws IOException {
         unmark(BEGUN);
         for (Path file : FILES) {
@@ -100,7 +104,7 @@ public final class FormerState {
         unmark(ASIDE);
     }
 
-    /** Without a corosync.conf the engine is left out. */
+    /** Starts pmxcfs and corosync. systemd skips corosync if there is no corosync.conf. */
     public void startServices() throws IOException {
         machine.programs().must("systemctl", "start", "pve-cluster", "corosync");
     }
@@ -109,11 +113,11 @@ public final class FormerState {
         machine.programs().must("systemctl", "stop", "corosync", "pve-cluster");
         if (machine.etcPve().isMounted() || machine.ring().isRunning()) {
             throw new Refusal(
-                    "can't stop pve-cluster service: a pmxcfs or corosync runs that systemd has not started; end it");
+                    "can't stop pve-cluster service: a pmxcfs or corosync process is running outside of systemd; stop it first");
         }
     }
 
-    /** Spec 70 §1.5, but nothing goes on without it. */
+    /** Backs up the database as in spec 70 §1.5, except that a failure aborts the operation. */
     private void backUp(Operator operator) throws IOException {
         files.createPrivateDirectories(BACKUPS);
         Path backup = BACKUPS.resolve("config-" + machine.time().instant().getEpochSecond() + ".sql.gz");
@@ -123,7 +127,8 @@ public final class FormerState {
             int status = machine.programs()
                     .runIntoGzip(List.of("sqlite3", "-bail", DATABASE.toString(), ".dump"), UNFINISHED_BACKUP);
             if (status != 0) {
-                throw new Refusal("failed to create backup of pre-join config database - sqlite3 ended with " + status);
+                throw new Refusal(
+                        "failed to create backup of pre-join config database - sqlite3 exited with status " + status);
             }
             moveIfThere(UNFINISHED_BACKUP, backup);
         } finally {

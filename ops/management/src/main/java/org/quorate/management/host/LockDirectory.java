@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 
-/** The calls on one directory below {@code priv/lock} (spec 60 §2.6). They fail with the exceptions of {@link FileAccess}. */
+/**
+ * The operations on one lock directory below {@code priv/lock} (spec 60 §2.6). They fail with the exceptions of
+ * {@link FileAccess}.
+ */
 interface LockDirectory {
     boolean isQuorate() throws IOException;
 
@@ -12,7 +15,10 @@ interface LockDirectory {
 
     FileTime mtime() throws IOException;
 
-    /** Renews the lock. Access is denied if the time goes back, if another node has made the directory, and without quorum. */
+    /**
+     * Renews the lock. Access is denied if the time is earlier than the current mtime, if another node created the
+     * directory, or if there is no quorum.
+     */
     void setMtime(FileTime time) throws IOException;
 
     void delete() throws IOException;

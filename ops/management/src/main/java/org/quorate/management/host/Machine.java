@@ -56,12 +56,12 @@ public record Machine(
         return network.shortHostName();
     }
 
-    /** What the name stands for, as {@code pmxcfs} takes it (spec 70 §3.9). */
+    /** Returns the address that the node name resolves to, chosen as {@code pmxcfs} does (spec 70 §3.9). */
     public IpAddress address() throws IOException {
         String name = name();
         Optional<IpAddress> address = addressOf(name);
         if (address.isEmpty()) {
-            throw new Refusal("the name '" + name + "' resolves to no address that other machines can reach\n"
+            throw new Refusal("the name '" + name + "' does not resolve to an address that other machines can reach\n"
                     + hostsAdvice(name));
         }
         return address.get();
@@ -73,7 +73,7 @@ public record Machine(
                 .findFirst();
     }
 
-    /** Which line of /etc/hosts to change so that a name means this machine. */
+    /** Returns advice on how to change /etc/hosts so that a name resolves to this machine. */
     public String hostsAdvice(String name) throws IOException {
         String right = interfaces().stream()
                 .map(InterfaceAddress::address)
@@ -89,13 +89,13 @@ public record Machine(
                     List.of(lines.get(i).replaceFirst("#.*", "").strip().split("\\s+"));
             if (words.contains(name) && !words.contains("localhost")) {
                 return "In line " + (i + 1) + " of /etc/hosts replace " + words.getFirst()
-                        + " by this machine's address, such as " + right;
+                        + " with this machine's address, such as " + right;
             }
         }
         return "Add a line with this machine's address to /etc/hosts, such as: " + right + ' ' + name;
     }
 
-    /** IPv4 first, as in the clusters that pvecm makes (spec 70 §2.7). */
+    /** Resolves a host name and prefers IPv4, as in the clusters that pvecm creates (spec 70 §2.7). */
     public Optional<IpAddress> resolve(String host) {
         return network.resolve(host).stream().min(Comparator.comparing(IpAddress::isV6));
     }
@@ -110,7 +110,7 @@ public record Machine(
                 .findFirst();
     }
 
-    /** Why this machine cannot be a node with its own address and these links (spec 70 §1.4.1). */
+    /** Returns the reasons why this machine cannot be a node with its own address and these links (spec 70 §1.4.1). */
     public List<String> addressErrors(Map<Integer, String> links, Operator operator) throws IOException {
         List<String> errors = new ArrayList<>();
         IpAddress own = address();
@@ -122,7 +122,7 @@ public record Machine(
             IpAddress address = resolve(link.getValue()).orElse(null);
             String label = "link" + link.getKey() + ": cannot use ";
             if (address == null) {
-                errors.add(label + "'" + link.getValue() + "': it resolves to no address");
+                errors.add(label + "'" + link.getValue() + "': it does not resolve to an address");
             } else if (isLoopback(address)) {
                 errors.add(label + "IP '" + address + "', no other machine can reach it");
             } else if (interfaceWith(address).isEmpty()) {
@@ -132,12 +132,12 @@ public record Machine(
         return errors;
     }
 
-    /** Covers 127.0.0.0/8, also mapped to IPv6, and ::1. */
+    /** Returns whether the address is ::1 or in 127.0.0.0/8, also in its IPv4-mapped form. */
     private static boolean isLoopback(IpAddress address) {
         return hex(address).matches("(0{20}ffff)?7f.{6}|0{31}1");
     }
 
-    /** Covers 169.254.0.0/16 and fe80::/10. */
+    /** Returns whether the address is in 169.254.0.0/16 or fe80::/10. */
     private static boolean isLinkLocal(IpAddress address) {
         return hex(address).matches("a9fe.{4}|fe[89ab].{29}");
     }
@@ -146,12 +146,12 @@ public record Machine(
         return HexFormat.of().formatHex(address.toBytes());
     }
 
-    /** A file as this machine's engine would read it at its start. */
+    /** Reads a corosync.conf as the corosync of this machine would at startup. */
     public ClusterConfiguration configuration(Path file) throws Refusal {
         return accepted(confReader.read(file));
     }
 
-    /** The same of a file that is not written yet. */
+    /** Validates a corosync.conf that is not written yet, as the corosync of this machine would at startup. */
     public ClusterConfiguration configuration(ClusterConf conf) throws IOException {
         return accepted(confReader.read(conf.toBytes()));
     }
@@ -182,7 +182,7 @@ public record Machine(
         }
     }
 
-    /** Whether Proxmox's own service for port 8006 is installed. */
+    /** Returns whether pveproxy, Proxmox's own service on port 8006, is installed. */
     public boolean hasPveproxy() throws IOException {
         return files.exists(Path.of("/usr/bin/pveproxy"));
     }

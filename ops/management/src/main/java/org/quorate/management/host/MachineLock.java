@@ -10,9 +10,15 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.spi.FileAccess;
 
-/** One change at a time on this machine (spec 70 §1.8). It ends with its process. */
+/**
+ * The lock that allows only one cluster operation at a time on this machine (spec 70 §1.8). It is released when its
+ * process exits.
+ */
 public final class MachineLock {
-    /** Longer than the original's 10 s, for a change returns only when the engines run with it. */
+    /**
+     * How long to wait for the lock. This is longer than the 10 s of Proxmox's pvecm, because an operation holds the
+     * lock until corosync has applied its change.
+     */
     static final int PATIENCE_SECONDS = 60;
 
     private static final Path FILE = StandardPaths.PVECM_LOCK;
@@ -36,7 +42,7 @@ public final class MachineLock {
         return taken.getFirst();
     }
 
-    /** {@code null} if somebody has it. */
+    /** Takes the lock without waiting. Returns {@code null} if it is already held. */
     public static FileAccess.@Nullable Lock takeIfFree(Machine machine) throws IOException {
         return machine.files().tryLock(FILE);
     }

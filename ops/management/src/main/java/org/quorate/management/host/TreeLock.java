@@ -14,16 +14,18 @@ import org.quorate.management.Refusal;
 import org.quorate.management.spi.FileAccess;
 
 /**
- * A lock of the whole cluster (spec 70 §3.1), for who has the {@link MachineLock}. One that an earlier command of this machine could not give
- * back, being killed or without quorum, is known by a note and taken over at once.
+ * A cluster-wide lock, implemented as a pmxcfs lock directory (spec 70 §3.1). The caller must hold the
+ * {@link MachineLock}. If an earlier command on this machine could not release the lock, because it was killed or had
+ * no quorum, a local note file identifies that lock, and it is taken over at once.
  *
- * <p>The note has the directory's mtime, in whole seconds, which alone does not identify a lock. Three rules do:
+ * <p>The note holds the directory's mtime in whole seconds, which by itself does not identify a lock. Three rules make
+ * the takeover safe:
  *
  * <ul>
- *   <li>The lock is renewed with the noted mtime before it is taken over or removed. The file system refuses that for a directory of
- *       another node or of a later second, and otherwise keeps the lock from expiring for 120 s.
- *   <li>The note is deleted before the rmdir. So no note outlives a release, after which this node can make the directory again within the same
- *       second. After an expiry, this node's clock is 120 s further.
+ *   <li>The lock is renewed with the noted mtime before it is taken over or removed. The file system refuses that for a
+ *       directory of another node or of a later second, and otherwise keeps the lock from expiring for 120 s.
+ *   <li>The note is deleted before the rmdir. No note therefore outlives a release, after which this node could create
+ *       the directory again within the same second. After an expiry, this node's clock has advanced by 120 s.
  *   <li>A mkdir that fails leaves no note. If it took effect nevertheless, nobody holds that lock, and it expires.
  * </ul>
  */
@@ -65,7 +67,10 @@ public final class TreeLock implements AutoCloseable {
         return lock;
     }
 
-    /** The ids of those that this machine has; without the machine's lock, of those that were left behind. */
+    /**
+     * Returns the ids of the locks that this machine holds. If no command holds the {@link MachineLock}, these locks
+     * were left behind.
+     */
     public static List<String> noted(Machine machine) throws IOException {
         return machine.files().list(StandardPaths.PMXCFS_RUN).stream()
                 .map(file -> String.valueOf(file.getFileName()))
@@ -74,7 +79,7 @@ public final class TreeLock implements AutoCloseable {
                 .toList();
     }
 
-    /** So that other nodes need not wait for what was left behind. */
+    /** Releases the locks that were left behind, so that other nodes need not wait for them to expire. */
     public static void giveBackAll(Machine machine, Operator operator) throws IOException {
         for (String id : noted(machine)) {
             new TreeLock(machine, id, operator).giveBack();
@@ -90,8 +95,8 @@ public final class TreeLock implements AutoCloseable {
         try {
             directory.delete();
         } catch (AccessDeniedException noQuorum) {
-            // Only this error says that nothing has changed. After any other the rmdir may still take effect, and must
-            // not be repeated.
+            // Only this error guarantees that nothing has changed. After any other error the rmdir may still take
+            // effect, and must not be repeated.
             files.write(note, made.toString());
             throw noQuorum;
         }
@@ -115,7 +120,7 @@ public final class TreeLock implements AutoCloseable {
             if (renewIfOurs() != null) {
                 return true;
             }
-            // has it removed if it is older than 120 s
+            // This asks pmxcfs to remove the lock if it is older than 120 s.
             directory.setMtime(FileTime.fromMillis(0));
             return false;
         } catch (AccessDeniedException | NoSuchFileException stillHeldOrJustFreed) {
@@ -124,9 +129,10 @@ public final class TreeLock implements AutoCloseable {
     }
 
     /**
-     * Returns the mtime of the lock, or null if the directory is gone or is not the noted one.
+     * Renews the lock and returns its mtime, or returns null if the directory is missing or is not the noted one.
      *
-     * @throws AccessDeniedException without quorum, or if the directory is another's in spite of its mtime
+     * @throws AccessDeniedException if there is no quorum, or if the directory belongs to another node although its
+     *     mtime matches
      */
     private @Nullable FileTime renewIfOurs() throws IOException {
         try {
@@ -141,7 +147,7 @@ public final class TreeLock implements AutoCloseable {
         }
     }
 
-    /** Keeps the lock for another 120 s; fails if it has been lost meanwhile. */
+    /** Keeps the lock for another 120 s. Throws if the lock has been lost in the meantime. */
     public void renew() throws IOException {
         if (renewIfOurs() == null) {
             throw new Refusal("cfs-lock '" + id + "' error: the lock has expired or was removed");
@@ -153,8 +159,9 @@ public final class TreeLock implements AutoCloseable {
         try {
             giveBack();
         } catch (IOException e) {
-            operator.advise("the lock '" + id + "' is given back later, or expires after 120 s: "
-                    + Refusal.of(e).text());
+            operator.advise(
+                    "cannot release the lock '" + id + "' now; it will be released later, or expire after 120 s: "
+                            + Refusal.of(e).text());
         }
     }
 }

@@ -18,7 +18,10 @@ import org.quorate.management.spi.Ring;
 public final class VoteChange {
     private static final int RING_SECONDS = 60;
 
-    /** The messages of votequorum follow a reload within one rotation of the token. */
+    /**
+     * How long to wait for the votes to be recounted. The messages of votequorum follow a reload within one rotation of
+     * the token.
+     */
     private static final Duration RECOUNT = Duration.ofSeconds(1);
 
     private final Machine machine;
@@ -31,7 +34,10 @@ public final class VoteChange {
         this.change = change;
     }
 
-    /** Returns when the ring runs with these votes for the node. The same call continues an interrupted change. */
+    /**
+     * Sets the votes of a node, and returns once the ring runs with them. The same call continues an interrupted
+     * change.
+     */
     public void set(String name, int wanted) throws IOException {
         ClusterConf conf = machine.etcPve().conf();
         if (ring.version() < conf.version()) {
@@ -72,24 +78,27 @@ public final class VoteChange {
                 change.publish(edited -> edited.put(node));
             }
             throw new Refusal("node '" + node.name()
-                    + "' has left the ring; run this command again when it is back, or switched off");
+                    + "' has gone offline; run this command again when the node is back online or switched off");
         }
         return published;
     }
 
-    /** The only voter would lose quorum in the reload. With two votes until then it keeps it, and the new node has none alone. */
+    /**
+     * Raises the only voting node to two votes until the reload, because it would otherwise lose quorum during the
+     * reload. The new node cannot be quorate by itself.
+     */
     private void giveSecondVote(ListedNode node, ListedNode voter) throws IOException {
         if (ring.votes().flags().contains(VoteInfo.Flag.TWO_NODE)) {
             return;
         }
         ring.setVotes(voter.id(), 2);
         if (!machine.time().upTo(RING_SECONDS, () -> ring.votes().quorum() > 1)) {
-            throw new Refusal("node '" + voter.name() + "' has left the ring");
+            throw new Refusal("node '" + voter.name() + "' has gone offline");
         }
         ring.setVotes(node.id(), 1);
     }
 
-    /** Refuses if one more vote would interrupt quorum, and {@code wait_for_all} would keep it from returning. */
+    /** Throws if one more vote would interrupt quorum, and {@code wait_for_all} would keep it from returning. */
     public static void requireRoomForAVote(Ring ring, ClusterConf conf) throws Refusal {
         if (hasBareMajority(ring, conf) && ring.votes().flags().contains(VoteInfo.Flag.WAIT_FOR_ALL)) {
             throw new Refusal(

@@ -23,8 +23,9 @@ import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
 
 /**
- * Before its engine starts, a node asks the others for a newer corosync.conf. With an old one its engine would end on meeting them (spec 50 §22.6), and
- * if it has been removed nobody would answer at all. Its tree may be old or not mounted, so both ends prove themselves by the ring's key.
+ * Fetches a newer corosync.conf from the other nodes before corosync starts. With an outdated file, corosync would exit
+ * when it meets them (spec 50 §22.6), and a node that has been removed would get no answer at all. The local
+ * {@code /etc/pve} may be outdated or not mounted, so both sides authenticate with corosync's authkey.
  */
 public final class CatchUp {
     public static final String PATH = "/quorate/corosync-conf";
@@ -32,8 +33,9 @@ public final class CatchUp {
             Signature.NONE.required("word", ValueFormat.NODE).required("proof", ValueFormat.TEXT);
 
     /**
-     * A node that gives up too early stays out of the ring, and a booting machine can be slow. Nodes that are down cost only the 3 s of the
-     * attempt to connect. corosync.service allows 45 s for the whole command.
+     * How long to wait for an answer. A node that gives up too early stays out of the ring, and a booting machine can
+     * be slow. Nodes that are down cost only the 3 s connect timeout. corosync.service allows 45 s for the whole
+     * command.
      */
     private static final int PATIENCE_SECONDS = 30;
 
@@ -47,7 +49,10 @@ public final class CatchUp {
         this.files = machine.files();
     }
 
-    /** The file that this node runs with, if it is quorate. The proof names this node's certificate, so nobody in between can pass it on. */
+    /**
+     * Returns the corosync.conf that this node runs with, provided that it is quorate. The proof covers this node's
+     * certificate, so a man in the middle cannot relay it.
+     */
     public JsonNode answer(Given given) throws IOException {
         byte[] key = files.bytes(StandardPaths.AUTHKEY);
         if (key.length == 0
@@ -70,7 +75,10 @@ public final class CatchUp {
                 .put("proof", Secrets.proof(key, "answer", given.text("word") + text));
     }
 
-    /** Takes a newer file, or notes that this node is in it no more. Without an answer all stays as it is. */
+    /**
+     * Installs a newer corosync.conf, or records that the cluster has removed this node. If no node answers, nothing
+     * changes.
+     */
     public void run(Operator operator) throws IOException {
         ClusterConf own = machineConf();
         String name = machine.name();
@@ -84,18 +92,21 @@ public final class CatchUp {
                     REMOVED,
                     "node '" + name + "' has been removed from cluster '" + newest.totem("cluster_name", "")
                             + "': version " + newest.version()
-                            + " of corosync.conf does not have it. Run 'pvecm leave' here; then it can be added again",
+                            + " of corosync.conf does not list it. Run 'pvecm leave' here; then it can be added again",
                     "rw-------");
             return;
         }
         forgetRemoval();
         ClusterConfiguration _ = machine.configuration(newest);
         files.replace(StandardPaths.COROSYNC_CONF, newest.toBytes(), "rw-r--r--");
-        operator.tell("took version " + newest.version() + " of corosync.conf from the cluster; this node had "
+        operator.tell("fetched version " + newest.version() + " of corosync.conf from the cluster; this node had "
                 + own.version());
     }
 
-    /** Why this node's engine is not to start, if the cluster has removed it. A corosync.conf that was put there since counts for more. */
+    /**
+     * Returns the reason why corosync must not start, if the cluster has removed this node. A corosync.conf that was
+     * written after the removal overrides it.
+     */
     public Optional<String> removal() throws IOException {
         return files.exists(REMOVED)
                         && files.exists(StandardPaths.COROSYNC_CONF)
@@ -134,11 +145,11 @@ public final class CatchUp {
         if (!Secrets.areEqual(
                 answer.path("proof").asText(),
                 Secrets.proof(key, "answer", word + answer.path("corosync_conf").asText()))) {
-            throw new Refusal(host + " does not have the cluster's key");
+            throw new Refusal(host + " does not have the cluster's authkey");
         }
         ClusterConf conf = ClusterConf.parse(host, ApiJson.asBytes(answer.path("corosync_conf")));
         if (!conf.totem("cluster_name", "").equals(cluster)) {
-            throw new Refusal(host + " is of another cluster");
+            throw new Refusal(host + " belongs to another cluster");
         }
         return conf;
     }

@@ -7,7 +7,7 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.peer.ApiJson;
 
-/** What was looked at before a join, each line with its remedy if it needs one. */
+/** The results of the checks before a join. Each row has a suggested fix if it needs one. */
 final class CheckTable {
     private static final String FAILED = "FAILED";
 
@@ -17,7 +17,7 @@ final class CheckTable {
         add("ok", subject, finding, "");
     }
 
-    /** Does not stop the join. */
+    /** Adds a warning, which does not stop the join. */
     void note(String subject, String finding, String remedy) {
         add("note", subject, finding, remedy);
     }
@@ -50,7 +50,7 @@ final class CheckTable {
         return rows.findValuesAsText("verdict").contains(FAILED);
     }
 
-    /** Ends the join if a line has failed. */
+    /** Prints all rows, and aborts the join if a check has failed. */
     void report(Operator operator) throws Refusal {
         for (JsonNode row : rows) {
             operator.tell("  %-7s %-20s %s"

@@ -21,9 +21,15 @@ import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.Network;
 import org.quorate.posix.net.InterfaceAddress;
 
-/** Whether a member's datagrams reach the ring's port of a node that is not in the cluster yet: a small one, and one as large as the member sends. */
+/**
+ * Tests whether a member's datagrams reach the corosync port of a node that has not joined yet. The member sends a
+ * small datagram and one of the size of its MTU.
+ */
 public final class InboundProbe {
-    /** To where a member sends, and the word by which the datagrams are known. */
+    /**
+     * The parameters of a probe: the addresses to send to, the member that sends, and the nonce ({@code word}) that
+     * identifies the datagrams.
+     */
     public static final Signature PARAMETERS =
             Signature.NONE.withLinks().required("word", ValueFormat.NODE).required("member", ValueFormat.NODE);
 
@@ -37,7 +43,10 @@ public final class InboundProbe {
         this.machine = machine;
     }
 
-    /** The member's end: its time, and for each link what it has sent, or why not. */
+    /**
+     * Sends the probes, on the member. Returns the member's clock time and, for each link, what it sent or why it could
+     * not send.
+     */
     public JsonNode send(Given given) throws IOException {
         ClusterConfiguration cluster = machine.configuration(StandardPaths.COROSYNC_CONF);
         ObjectNode answer = ApiJson.object();
@@ -47,7 +56,7 @@ public final class InboundProbe {
             IpAddress own = cluster.localMember().address(link.link()).orElseThrow();
             try (Network.UdpSocket socket = machine.network().bind(own, 0)) {
                 IpAddress target = machine.resolve(host)
-                        .orElseThrow(() -> new Refusal("'" + host + "' resolves to no address there"));
+                        .orElseThrow(() -> new Refusal("'" + host + "' does not resolve to an address on that node"));
                 sent.put("to", target.toString()).put("mtu", mtu(own));
                 byte[] full = Arrays.copyOf(given.text("word").getBytes(UTF_8), mtu(own) - headers(own));
                 for (int copy = 0; copy < COPIES; copy++) {
@@ -61,13 +70,13 @@ public final class InboundProbe {
         return answer.put("time_ms", machine.time().millis());
     }
 
-    /** The joiner's end, after the member has answered. */
+    /** Evaluates the probes of one link, on the joining node, after the member has answered. */
     void judge(Network.UdpSocket socket, String word, JsonNode sent, String subject, CheckTable table)
             throws IOException {
         if (sent.has("error")) {
             table.fail(
                     subject,
-                    "it cannot send: " + sent.path("error").asText(),
+                    "that node cannot send: " + sent.path("error").asText(),
                     "check its /etc/hosts, routes and firewall");
             return;
         }
@@ -76,14 +85,17 @@ public final class InboundProbe {
             table.fail(
                     subject,
                     "nothing arrives at " + sent.path("to").asText() + " UDP port " + socket.port(),
-                    "allow that port in the firewalls (rules of an earlier cluster go by 'quorate firewall --remove' here); check the address and the cable");
+                    "open that port in the firewalls ('quorate firewall --remove' on this node removes the rules"
+                            + " of a previous cluster); check the address and the cable");
         } else {
             boolean isWhole = longest > word.length();
             table.check(
                     isWhole,
                     subject,
                     sent.path("mtu")
-                            + (isWhole ? " bytes arrive" : " bytes, its MTU, do not arrive; small datagrams do"),
+                            + (isWhole
+                                    ? " bytes arrive"
+                                    : " bytes (that node's MTU) do not arrive, but small datagrams do"),
                     "give all interfaces and switches of this link the same MTU");
         }
     }
@@ -108,7 +120,7 @@ public final class InboundProbe {
             return machine.network().bind(address, port);
         } catch (IOException e) {
             throw new Refusal("cannot use " + address + " UDP port " + port + ": " + e.getMessage()
-                    + "; 'ss -lunp' shows who has it");
+                    + "; 'ss -lunp' shows which process uses it");
         }
     }
 
@@ -117,10 +129,10 @@ public final class InboundProbe {
                 MAX_IP_PACKET,
                 machine.interfaceWith(own)
                         .map(InterfaceAddress::mtuBytes)
-                        .orElseThrow(() -> new Refusal("no interface has " + own)));
+                        .orElseThrow(() -> new Refusal("no interface has the address " + own)));
     }
 
-    /** Bytes of IP and UDP. */
+    /** Returns the size of the IP and UDP headers, in bytes. */
     static int headers(IpAddress address) {
         return address.isV6() ? 48 : 28;
     }

@@ -20,11 +20,14 @@ import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.Network;
 import org.quorate.management.spi.Peer;
 
-/** What the joiner looks at before anything is changed. */
+/** The checks that a joining node runs before anything is changed. */
 final class JoinChecks {
-    /** Locks and certificates count on clocks; a time service keeps them far closer. */
+    /**
+     * The largest tolerated clock difference. Locks and certificates depend on the clocks, and NTP keeps them far
+     * closer than this.
+     */
     private static final long MAX_CLOCK_DIFFERENCE_MS = 30_000;
-    /** Beside the backup of the tree. */
+    /** The free disk space that a join needs in addition to the backup of the database. */
     private static final long ROOM_BYTES = 32 << 20;
 
     private static final int MIN_KEY_BYTES = 128;
@@ -37,7 +40,7 @@ final class JoinChecks {
         this.files = machine.files();
     }
 
-    /** Spec 70 §1.4.1. */
+    /** Runs the local preconditions of a join (spec 70 §1.4.1). */
     void requireJoinable(Given given, Operator operator) throws IOException {
         List<String> errors = new ArrayList<>();
         if (files.isFile(StandardPaths.AUTHKEY)) {
@@ -47,11 +50,13 @@ final class JoinChecks {
             errors.add("cluster config '" + EtcPve.COROSYNC_CONF + "' already exists");
         }
         List<String> advice = new ArrayList<>(
-                errors.isEmpty() ? List.of() : List.of("'pvecm leave' takes away what is left of a former cluster."));
+                errors.isEmpty()
+                        ? List.of()
+                        : List.of("Run 'pvecm leave' to remove what is left of a previous cluster."));
         List<Path> guests = machine.etcPve().guests(EtcPve.NODES);
         if (!guests.isEmpty()) {
             errors.add("this host already contains virtual guests");
-            advice.add("These files count as guests; with --force those of this node are taken into the cluster:");
+            advice.add("These files count as guests; with --force, this node's guests are imported into the cluster:");
             guests.forEach(file -> advice.add("  " + file));
         }
         if (machine.ring().isRunning()) {
@@ -70,7 +75,7 @@ final class JoinChecks {
     }
 
     /**
-     * Adds this side's findings to those of {@link Reception#check}, and reports all.
+     * Adds the findings of the joining node to those of {@link Reception#check}, and reports them all.
      *
      * @return the members that are online
      */
@@ -85,7 +90,7 @@ final class JoinChecks {
         table.check(
                 hasRoom,
                 "disk",
-                StandardPaths.PMXCFS_STATE + (hasRoom ? " has room" : " is full"),
+                StandardPaths.PMXCFS_STATE + (hasRoom ? " has enough free space" : " is full"),
                 "free " + (needed >> 20) + " MiB there");
         List<String> online = new ArrayList<>();
         Map<String, Network.UdpSocket> sockets = new TreeMap<>();
@@ -96,7 +101,7 @@ final class JoinChecks {
                 if (address == null || machine.interfaceWith(address).isEmpty()) {
                     table.fail(
                             link.getKey(),
-                            "this machine does not have " + host,
+                            "this machine does not have the address " + host,
                             "give it that address, or use 'pvecm delnode' and 'pvecm add'");
                 } else {
                     sockets.put(
@@ -113,13 +118,13 @@ final class JoinChecks {
                         .filter(host -> machine.resolve(host).isEmpty())
                         .forEach(host -> table.fail(
                                 "address of " + name,
-                                "'" + host + "' resolves to no address here",
+                                "'" + host + "' does not resolve to an address on this node",
                                 "add it to /etc/hosts"));
                 if (member.path("online").asBoolean()) {
                     online.add(name);
                     tryMember(name, plan.path("links"), sockets, peer, table);
                 } else {
-                    table.note(name, "is down, so its links are not tried", "");
+                    table.note(name, "is offline, so its links were not tested", "");
                 }
             }
         } finally {
@@ -141,7 +146,7 @@ final class JoinChecks {
         try {
             sent = peer.call("POST", "/quorate/join/probe", request);
         } catch (Refusal refusal) {
-            table.note(name, "cannot be asked to send: " + refusal.getMessage(), "");
+            table.note(name, "cannot be asked to send test packets: " + refusal.getMessage(), "");
             return;
         }
         long theirs = sent.path("time_ms").asLong();
@@ -151,7 +156,7 @@ final class JoinChecks {
                 difference <= MAX_CLOCK_DIFFERENCE_MS,
                 "clock of " + name,
                 "differs by " + Math.round(difference / 1000.0) + " s",
-                "let both machines follow a time server: 'timedatectl set-ntp true'");
+                "synchronize both machines with NTP: 'timedatectl set-ntp true'");
         for (var socket : sockets.entrySet()) {
             new InboundProbe(machine)
                     .judge(
@@ -163,14 +168,17 @@ final class JoinChecks {
         }
     }
 
-    /** The key of an admission, if it is whole. The original sends no checksum. */
+    /**
+     * Returns the authkey from the cluster's answer, after verifying that it is intact. Proxmox's pvecm sends no
+     * checksum, so only the length is checked then.
+     */
     static byte[] key(JsonNode welcome) throws Refusal {
         byte[] key = ApiJson.asBytes(welcome.path("corosync_authkey"));
         if (welcome.has("authkey_sha256")
                 ? !welcome.path("authkey_sha256").asText().equals(Secrets.sha256(key))
                 : key.length < MIN_KEY_BYTES) {
-            throw new Refusal("the cluster's key was damaged on its way: " + key.length
-                    + " bytes came; try again, and look at " + StandardPaths.AUTHKEY + " there");
+            throw new Refusal("the cluster's authkey was damaged in transit: " + key.length
+                    + " bytes arrived; try again, and check " + StandardPaths.AUTHKEY + " on the cluster node");
         }
         return key;
     }

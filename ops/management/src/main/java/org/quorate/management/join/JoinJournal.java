@@ -28,8 +28,9 @@ import org.quorate.management.peer.SshPeer;
 import org.quorate.management.spi.Peer;
 
 /**
- * A join in progress, on the joiner's disk. Until the node is a member it ends by being taken back, from then on by being finished: by the command
- * itself or, if that was killed, by whoever takes the {@link MachineLock} next.
+ * The persistent record of a join in progress, on the disk of the joining node. An unfinished join is rolled back if
+ * the node is not a member yet, and completed otherwise. The command does that itself or, if it was killed, the next
+ * process that takes the {@link MachineLock}.
  */
 public final class JoinJournal {
     private static final Path FILE = StandardPaths.PMXCFS_STATE.resolve("join.json");
@@ -56,7 +57,10 @@ public final class JoinJournal {
         return journal;
     }
 
-    /** Notes what is to outlive the tree, at the last moment: root's ssh keys and this node's guests. */
+    /**
+     * Saves what must survive the replacement of {@code /etc/pve}: root's ssh keys and this node's guests. It is called
+     * as late as possible.
+     */
     void keepBelongings() throws IOException {
         json.put("keys", ApiJson.asText(new SshKeys(machine).authorized().getBytes(SurrogateEscape.CHARSET)));
         ObjectNode guests = json.putObject("guests");
@@ -67,11 +71,14 @@ public final class JoinJournal {
         store();
     }
 
-    /** Takes back a join that cannot be finished, whose guests are in the former tree alone. Returns whether there was one. */
+    /**
+     * Rolls back a join that cannot be finished, whose guests exist only in the previous database. Returns whether
+     * there was such a join.
+     */
     public static boolean abandon(Machine machine, Operator operator) throws IOException {
         if (new FormerState(machine).isPending()
                 && ApiJson.parse(machine.files().bytes(FILE)) instanceof ObjectNode json) {
-            operator.warn("a join was not finished: taking it back");
+            operator.warn("found an unfinished join: rolling it back");
             new JoinJournal(machine, json, operator).takeBack();
             return true;
         }
@@ -84,16 +91,16 @@ public final class JoinJournal {
         return machine.etcPve().guests(EtcPve.NODES.resolve(machine.name()));
     }
 
-    /** Whether {@link #recover} has something to do. */
+    /** Returns whether {@link #recover} has something to do. */
     public static boolean isPending(Machine machine) throws IOException {
         FormerState former = new FormerState(machine);
         return machine.files().exists(FILE) || former.isPending() || former.isHalfDiscarded();
     }
 
     /**
-     * Ends a join, or a leave, that was broken off.
+     * Completes or rolls back an interrupted join, or rolls back an interrupted leave.
      *
-     * @return whether that has made this node a member
+     * @return whether this node has become a member as a result
      */
     public static boolean recover(Machine machine, Operator operator) throws IOException {
         if (!(ApiJson.parse(machine.files().bytes(FILE)) instanceof ObjectNode json)) {
@@ -110,16 +117,16 @@ public final class JoinJournal {
                 probation.get().resume(machine);
             }
             machine.etcPve().requireQuorum();
-            operator.warn("a join was broken off when this node was a member already: finishing it");
+            operator.warn("a join was interrupted after this node had become a member: finishing it");
             journal.finish();
             return true;
         }
-        operator.warn("a join was broken off: taking it back");
+        operator.warn("a join was interrupted: rolling it back");
         journal.takeBack();
         return false;
     }
 
-    /** Notes the request that takes back what the cluster does. */
+    /** Records the request that rolls back the join on the cluster's side. */
     void undoBy(String method, String path) throws IOException {
         json.put("undo_method", method).put("undo_path", path);
         store();
@@ -146,29 +153,29 @@ public final class JoinJournal {
                                 json.path("undo_path").asText(),
                                 Map.of());
             } catch (IOException e) {
-                operator.warn("the cluster has not taken the join back: "
+                operator.warn("the cluster has not rolled back the join: "
                         + Refusal.of(e).text()
-                        + "\nIf its corosync.conf still has this node in three minutes, run 'pvecm delnode "
-                        + machine.name() + "' there.");
+                        + "\nIf its corosync.conf still lists this node in three minutes, run 'pvecm delnode "
+                        + machine.name() + "' on a cluster node.");
             }
         }
         end(machine);
-        operator.warn("this node is as it was; the same command can be run again");
+        operator.warn("this node is back in its previous state; you can run the same command again");
     }
 
-    /** Each step may be done twice. */
+    /** Completes the join. Every step is idempotent. */
     void finish() throws IOException {
         String name = machine.name();
         Optional<Probation> probation = Probation.of(machine, name);
         if (probation.isPresent()) {
             if (probation.get().votes() > 1) {
-                // The votes come in steps, and the cluster ends the probation if this node is away for long between
-                // two.
+                // The votes are granted in steps, and the cluster drops the pending join if this node is unreachable
+                // for long between two steps.
                 json.put("votes", probation.get().votes());
                 store();
             }
             try (ConfChange change = ConfChange.begin(machine, operator)) {
-                operator.tell("this node is a member everywhere, and gets its vote");
+                operator.tell("all members have accepted this node; enabling its vote");
                 probation.get().promote(machine, change);
             }
         } else if (machine.etcPve().conf().requiredNode(name).votes()
@@ -190,7 +197,7 @@ public final class JoinJournal {
         operator.tell("generated new node certificate, restart pveproxy and pvedaemon services");
         if (machine.hasPveproxy()
                 && !machine.programs().succeeds("systemctl", "reload-or-restart", "pvedaemon", "pveproxy")) {
-            operator.warn("they have not started; see 'systemctl status pvedaemon pveproxy'");
+            operator.warn("pvedaemon and pveproxy did not restart; see 'systemctl status pvedaemon pveproxy'");
         }
         new FormerState(machine).discard();
         end(machine);
@@ -223,13 +230,15 @@ public final class JoinJournal {
                 operator.tell("imported " + file);
             } else if (!Arrays.equals(content, machine.files().bytes(file))) {
                 machine.etcPve().write(Path.of(file + ".id-taken"), content);
-                operator.warn("the cluster has another guest " + Reception.guestId(file) + "; this node's is kept as "
-                        + file + ".id-taken");
+                operator.warn("the cluster already has a different guest " + Reception.guestId(file)
+                        + "; this node's guest is kept as " + file + ".id-taken");
             }
         }
     }
 
-    /** With what a kill in the middle of writing has left, for a login is in it. */
+    /**
+     * Deletes the record, including what a kill during a write has left behind, because it contains login credentials.
+     */
     private static void end(Machine machine) throws IOException {
         machine.files().discardUnfinished(FILE);
         machine.files().deleteIfExists(FILE);

@@ -25,10 +25,13 @@ import org.quorate.management.peer.SshPeer;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.Peer;
 
-/** {@code pvecm add} and {@code pvecm replace} (spec 70 §1.4, §1.5; docs/operating/differences.md 25). */
+/**
+ * Implements the joining node's side of {@code pvecm add} and {@code pvecm replace} (spec 70 §1.4, §1.5;
+ * docs/operating/differences.md 25).
+ */
 public final class Joining {
     private static final int QUORUM_SECONDS = 60;
-    /** For other nodes that join, or whose join has to expire. */
+    /** How long to wait while other nodes are joining, or until their pending joins expire. */
     private static final int TURN_SECONDS = 600;
 
     private final Machine machine;
@@ -46,7 +49,7 @@ public final class Joining {
         this.operator = operator;
     }
 
-    /** An interrupt takes it back like any failure. */
+    /** Joins the cluster. An interrupt rolls back the join, like any other failure. */
     public void run() throws IOException {
         try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
             if (JoinJournal.recover(machine, operator)) {
@@ -80,9 +83,9 @@ public final class Joining {
         try {
             journal.finish();
         } catch (IOException e) {
-            throw new Refusal(
-                    Refusal.of(e).text()
-                            + "\nThis node is a member already. The service quorate-api finishes the join, and so does the same command.");
+            throw new Refusal(Refusal.of(e).text()
+                    + "\nThis node is already a member. The quorate-api service will finish the join,"
+                    + " or you can run the same command again.");
         }
     }
 
@@ -104,14 +107,17 @@ public final class Joining {
                     ? refusal
                     : new Refusal("401 authentication failure: "
                             + (invitation == null
-                                    ? "that is not root's password on " + host
+                                    ? "wrong root password for " + host
                                     : "the invitation has expired or has been used; run 'pvecm invite' again"));
         }
         operator.tell("Login succeeded.");
         return peer;
     }
 
-    /** On a command line every user of the machine can read it. */
+    /**
+     * Reads the invitation. With {@code -} it prompts for it, because every user of the machine can read a command
+     * line.
+     */
     private Invitation invitation() throws IOException {
         return Invitation.parse(
                 given.text("invite").equals("-")
@@ -138,7 +144,7 @@ public final class Joining {
         return shown;
     }
 
-    /** Spec 70 §1.4.2 steps 3 and 4. */
+    /** Builds the parameters of the join request (spec 70 §1.4.2, steps 3 and 4). */
     private Map<String, String> request(Peer peer) throws IOException {
         operator.tell("check cluster join API version");
         boolean hasVersion;
@@ -160,7 +166,10 @@ public final class Joining {
         return request;
     }
 
-    /** Without {@code force}: that would let a second machine of a member's name take its place. */
+    /**
+     * Builds the parameters of a staged join. They omit {@code force}, which would let a second machine with a member's
+     * name take its place.
+     */
     private Map<String, String> staged(Map<String, String> request) throws IOException {
         Map<String, String> staged = new TreeMap<>(request);
         staged.put("node", machine.name());
@@ -172,7 +181,10 @@ public final class Joining {
         return staged;
     }
 
-    /** The members that are online; {@code null} if the peer is the original, which has no checks. */
+    /**
+     * Runs the checks and returns the members that are online. Returns {@code null} if the peer runs Proxmox's pvecm,
+     * which has no such checks.
+     */
     private @Nullable List<String> check(Peer peer, Map<String, String> staged) throws IOException {
         JsonNode plan;
         try {
@@ -182,9 +194,11 @@ public final class Joining {
                 throw refusal;
             }
             if (replaces) {
-                throw new Refusal("that node runs the original, which cannot replace a node; use 'pvecm add --force'");
+                throw new Refusal(
+                        "that node runs Proxmox's pvecm, which cannot replace a node; use 'pvecm add --force'");
             }
-            operator.tell("that node runs the original: the links are not tried, and this node's vote counts at once");
+            operator.tell(
+                    "that node runs Proxmox's pvecm: the links are not tested, and this node's vote counts at once");
             return null;
         }
         return new JoinChecks(machine).complete(plan, peer, operator);
@@ -230,7 +244,7 @@ public final class Joining {
                             .append(error));
             throw new Refusal(text.toString());
         }
-        // only now, and only without force, is it sure that the entry is of this try
+        // The entry is known to belong to this attempt only at this point, and only without --force.
         if (!given.isOn("force")) {
             journal.undoBy("DELETE", path);
         }
@@ -254,13 +268,13 @@ public final class Joining {
         new CatchUp(machine).forgetRemoval();
         new FormerState(machine).startServices();
         operator.begin("waiting for quorum...");
-        // a node with many votes is quorate alone, and must not write before it has the others' tree
+        // A node with many votes is quorate by itself, and must not write before it has received the cluster's files.
         boolean isIn = machine.time()
                 .upTo(QUORUM_SECONDS, () -> machine.etcPve().isQuorate() && files.isDirectory(EtcPve.NODES));
         operator.tell(isIn ? "OK" : "");
         if (!isIn) {
-            throw new Refusal("this node is not in the cluster after " + QUORUM_SECONDS
-                    + " s; 'journalctl -u corosync -u pve-cluster' names the cause");
+            throw new Refusal("this node has not joined the cluster after " + QUORUM_SECONDS
+                    + " s; 'journalctl -u corosync -u pve-cluster' shows the cause");
         }
     }
 }

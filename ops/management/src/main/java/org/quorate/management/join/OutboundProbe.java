@@ -27,13 +27,14 @@ import org.quorate.management.host.Machine;
 import org.quorate.management.spi.Network;
 
 /**
- * Whether the members' engines answer this node: knet's own probes (spec 10 §10.4), of full size and with the cluster's key. Engines answer only
- * a listed node, so this comes after the admission, but before any engine here could disturb the ring.
+ * Tests whether corosync on each member answers this node. It sends knet's own PMTUD probes (spec 10 §10.4), at full
+ * size and with the cluster's authkey. corosync answers only listed nodes, so this test runs after the node is
+ * admitted, but before the local corosync starts and could disturb the ring.
  */
 final class OutboundProbe {
     private static final int PATIENCE_SECONDS = 3;
     private static final long REPEAT_NANOS = 250_000_000;
-    /** Around a packet, for salt and padding. */
+    /** The spare bytes before and after a packet, for salt and padding. */
     private static final int MARGIN = 16;
 
     private final Machine machine;
@@ -49,7 +50,11 @@ final class OutboundProbe {
         protection = crypto.isEnabled() ? PacketProtection.ENCRYPTING.create(crypto, machine.random()) : null;
     }
 
-    /** @param online names of the members to try */
+    /**
+     * Probes all links and adds the results to the table.
+     *
+     * @param online the names of the members to probe
+     */
     void run(Collection<String> online, CheckTable table) throws IOException {
         if (cluster.transport() != Transport.KNET) {
             return;
@@ -68,8 +73,9 @@ final class OutboundProbe {
                     table.fail(
                             subject,
                             "no answer from UDP port " + link.port(),
-                            "allow that port in the firewalls (with the rules of 'quorate firewall': add '--allow "
-                                    + own + "' there); see that it runs with the key in its " + StandardPaths.AUTHKEY);
+                            "open that port in the firewalls (with the rules of 'quorate firewall': add '--allow " + own
+                                    + "' on that node); check that its corosync runs with the key in its "
+                                    + StandardPaths.AUTHKEY);
                 } else {
                     table.check(
                             size == mtu,
@@ -78,14 +84,14 @@ final class OutboundProbe {
                                     + (size == mtu
                                             ? " bytes are answered"
                                                     + (protection == null ? "" : ", with the cluster's key")
-                                            : " bytes, the MTU here, do not arrive; small datagrams do"),
+                                            : " bytes (this node's MTU) do not arrive, but small datagrams do"),
                             "give all interfaces and switches of this link the same MTU");
                 }
             }
         }
     }
 
-    /** The largest size that each node has answered. */
+    /** Returns the largest packet size that each node has acknowledged, by node id. */
     private Map<Integer, Integer> probe(LinkParameters link, IpAddress own, int mtu, List<Member> members)
             throws IOException {
         Map<Integer, Integer> answered = new HashMap<>();

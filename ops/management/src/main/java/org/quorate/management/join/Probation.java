@@ -14,12 +14,12 @@ import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.Invitation;
 
 /**
- * A node that is listed without a vote until it is a member. There is one at a time: a second would raise {@code config_version}, and the engine
- * of the first would end when it meets the ring.
+ * A joining node, which is listed without a vote until it has become a member. Only one node can join at a time: a
+ * second one would raise {@code config_version}, and corosync on the first would exit when it meets the ring.
  *
- * @param votes that it is to get
- * @param user who has let it in
- * @param attempt tells two tries of one node apart
+ * @param votes the votes that the node will get
+ * @param user the user who admitted the node
+ * @param attempt distinguishes two attempts of the same node
  */
 public record Probation(String node, int votes, String user, String attempt) {
     public static final Path FILE = EtcPve.PRIVATE.resolve("joining");
@@ -39,7 +39,7 @@ public record Probation(String node, int votes, String user, String attempt) {
         machine.etcPve().write(FILE, node + ' ' + votes + ' ' + user + ' ' + attempt + '\n');
     }
 
-    /** On the node itself. */
+    /** Gives the node its votes and ends the pending join. It runs on the joining node. */
     void promote(Machine machine, ConfChange change) throws IOException {
         new VoteChange(machine, change).set(node, votes);
         Invitation.spend(machine, user);
@@ -47,8 +47,9 @@ public record Probation(String node, int votes, String user, String attempt) {
     }
 
     /**
-     * On the node itself, after a restart in the middle of {@link #promote}: the others may expect its votes, and have no quorum without. Only
-     * with all of them in the ring, for votes that they do not know of could make a second quorum.
+     * Restores quorum after a restart in the middle of {@link #promote}, on the joining node. The other nodes may
+     * already expect its votes, and have no quorum without them. The votes are set only if all nodes are in the ring,
+     * because votes that some nodes do not know about could create a second quorum.
      */
     void resume(Machine machine) throws IOException {
         ClusterConf conf = machine.etcPve().conf();
@@ -56,17 +57,17 @@ public record Probation(String node, int votes, String user, String attempt) {
                 || conf.node(node).filter(listed -> listed.votes() < votes).isEmpty()) {
             return;
         }
-        // The mount also reports no quorum while it has not heard from corosync yet, so the votes decide.
+        // The mount also reports no quorum before pmxcfs has connected to corosync, so the votes decide.
         VoteInfo now = machine.ring().votes();
         if (now.totalVotes() < now.quorum() && machine.ring().notCounted(conf).isEmpty()) {
             machine.ring().setVotes(now.nodeId(), votes);
         }
     }
 
-    /** Takes the node out of the list, unless it has got its votes. */
+    /** Removes the node from the node list, unless it has already received its votes. */
     public void cancel(Machine machine, ConfChange change, Operator operator) throws IOException {
         if (isWithoutVotes(machine.etcPve().conf())) {
-            machine.logToCluster("the join of node " + node + " is taken back", operator);
+            machine.logToCluster("the join of node " + node + " is rolled back", operator);
             change.publish(conf -> conf.remove(node));
         }
         machine.files().deleteIfExists(FILE);

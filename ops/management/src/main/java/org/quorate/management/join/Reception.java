@@ -28,9 +28,11 @@ import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
 
-/** The cluster's end of a join. */
+/** Implements the cluster's side of a join. */
 public final class Reception {
-    /** Of a join with {@link Probation}; {@code guests} are ids with commas between them. */
+    /**
+     * The parameters of a staged join (see {@link Probation}). {@code guests} is a comma-separated list of guest ids.
+     */
     public static final Signature PARAMETERS = NodeAddition.PARAMETERS
             .flag("replace")
             .optional("guests", ValueFormat.TEXT)
@@ -46,7 +48,7 @@ public final class Reception {
         this.operator = operator;
     }
 
-    /** The original's way, in which the votes count at once (spec 70 §1.6). */
+    /** Adds a node as Proxmox's pvecm does, so that its votes count at once (spec 70 §1.6). */
     public JsonNode addNode(Given given) throws IOException {
         etcPve.requireQuorum();
         try (FileAccess.Lock _ = MachineLock.take(machine, operator);
@@ -67,13 +69,16 @@ public final class Reception {
         }
     }
 
-    /** Changes nothing. Tells what was checked, the node's links with their ports, and who is there to try them with. */
+    /**
+     * Checks a join without changing anything. Returns the results, the node's links with their ports, and the members
+     * with which the links can be tested.
+     */
     public JsonNode check(Given given) throws IOException {
         CheckTable table = new CheckTable();
         ObjectNode answer = ApiJson.object().set("checks", table.toJson());
         String here = machine.name();
         if (!etcPve.isInCluster()) {
-            table.fail("cluster", here + " is in no cluster", "run 'pvecm create NAME' there");
+            table.fail("cluster", here + " is not in a cluster", "run 'pvecm create NAME' on that node");
             return answer;
         }
         boolean isQuorate = etcPve.isQuorate();
@@ -81,7 +86,7 @@ public final class Reception {
                 isQuorate,
                 "quorum",
                 here + (isQuorate ? " is quorate" : " has no quorum"),
-                "start the missing nodes; 'pvecm status' there shows who is in");
+                "start the missing nodes; 'pvecm status' on that node lists the members");
         if (!isQuorate) {
             return answer;
         }
@@ -99,7 +104,7 @@ public final class Reception {
             table.fail(
                     "guests",
                     "the cluster has guests with the same ids: " + String.join(", ", taken),
-                    "give those of the new node other ids");
+                    "give the guests of the new node other ids");
         }
         return answer;
     }
@@ -126,12 +131,12 @@ public final class Reception {
                 .ifPresent(frailty -> table.note(
                         "votes",
                         frailty,
-                        "add a witness: a further node, or any small machine by 'pvecm qdevice setup'"));
+                        "add another node, or use any small machine as a QDevice with 'pvecm qdevice setup'"));
         if (conf.hasQuorumDevice() && !given.isOn("replace")) {
             table.fail(
                     "votes",
-                    "the cluster has a QDevice, which counts on the number of nodes",
-                    "run 'pvecm qdevice remove' there, and set it up anew if that number is even again");
+                    "the cluster has a QDevice, which depends on the number of nodes",
+                    "run 'pvecm qdevice remove' on a cluster node, and set it up again once the number of nodes is even");
         }
         List<ListedNode> absent = machine.ring().absent(conf);
         ArrayNode members = answer.putArray("members");
@@ -147,10 +152,10 @@ public final class Reception {
     private static String remedy(Refusal.Code code) {
         return switch (code) {
             case NODE_EXISTS ->
-                "give this machine another name; or use 'pvecm replace' if it is that node installed anew";
-            case NODE_ID_UNUSABLE -> "leave --nodeid out, and the lowest free one is taken";
+                "give this machine another name, or use 'pvecm replace' if it is a reinstallation of that node";
+            case NODE_ID_UNUSABLE -> "omit --nodeid to get the lowest free node id";
             case LINK_ADDRESSES_UNUSABLE ->
-                "give one free address of this machine for each link of the cluster: --link0 ADDRESS ...";
+                "specify one unused address of this machine for each link of the cluster: --link0 ADDRESS ...";
             case OTHER -> "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
         };
     }
@@ -162,7 +167,7 @@ public final class Reception {
             ListedNode known = conf.requiredNode(name);
             if (!machine.ring().absent(conf).contains(known)) {
                 throw new Refusal(
-                        "the node '" + name + "' is running; switch it off for good before another takes its place");
+                        "the node '" + name + "' is running; switch it off permanently before you replace it");
             }
             return known;
         }
@@ -172,13 +177,13 @@ public final class Reception {
         return NodeAddition.plan(conf, given);
     }
 
-    /** An earlier try of the same node. */
+    /** Returns an abandoned earlier join attempt of the same node, if there is one. */
     private Optional<Probation> abandoned(String name) throws IOException {
         Optional<Probation> earlier = Probation.of(machine, name);
         return earlier.isPresent() && !earlier.get().isInRing(machine) ? earlier : Optional.empty();
     }
 
-    /** Lists the node without a vote, and hands out the key. */
+    /** Lists the node without a vote, and returns the authkey and corosync.conf. */
     public JsonNode admit(Given given, String user) throws IOException {
         try (FileAccess.Lock _ = MachineLock.take(machine, operator);
                 ConfChange change = ConfChange.begin(machine, operator)) {
@@ -199,7 +204,7 @@ public final class Reception {
         }
     }
 
-    /** Takes back what {@link #admit} has done in this attempt, if anything. */
+    /** Rolls back what {@link #admit} has done in this attempt, if anything. */
     public void withdraw(String attempt) throws IOException {
         try (FileAccess.Lock _ = MachineLock.take(machine, operator);
                 ConfChange change = ConfChange.begin(machine, operator)) {

@@ -1,4 +1,4 @@
-/** Both ends of a join, and the return of a node that was away. */
+/** Both sides of a join, and the update of corosync.conf on a node that was offline. */
 @NullMarked
 package org.quorate.management.join;
 

@@ -27,7 +27,10 @@ import org.quorate.management.x509.Pem;
 import org.quorate.management.x509.PrivateKeys;
 import org.quorate.management.x509.SerialFile;
 
-/** The cluster's authority, the certificates of its nodes and the keys of its logins (spec 70 §1.9). For who has the {@link MachineLock}. */
+/**
+ * Manages the cluster CA, the node certificates and the keys that sign login tickets (spec 70 §1.9). The caller must
+ * hold the {@link MachineLock}.
+ */
 public final class Certificates {
     public static final Path TICKET_KEY = EtcPve.PRIVATE.resolve("authkey.key");
     private static final Path TICKET_PUBLIC_KEY = EtcPve.ROOT.resolve("authkey.pub");
@@ -37,7 +40,7 @@ public final class Certificates {
     private static final Path SERIAL = EtcPve.PRIVATE.resolve("pve-root-ca.srl");
     private static final Path DAMAGED = EtcPve.PRIVATE.resolve("damaged");
 
-    /** What a node that leaves the cluster does not keep. */
+    /** The files that a node does not keep when it leaves the cluster. */
     public static final List<Path> OF_THE_CLUSTER =
             List.of(TICKET_KEY, TICKET_PUBLIC_KEY, WWW_KEY, CA_KEY, CA, SERIAL, DAMAGED);
 
@@ -52,7 +55,10 @@ public final class Certificates {
         this.files = machine.files();
     }
 
-    /** The certificate that a node shows on port 8006: the operator's own, if there is one. Its key is beside it. */
+    /**
+     * Returns the path of the certificate that a node presents on port 8006. An operator's custom certificate takes
+     * precedence. The key is in the same directory.
+     */
     public Path served(String node) throws IOException {
         Path own = EtcPve.NODES.resolve(node).resolve("pveproxy-ssl.pem");
         return files.exists(own) ? own : own.resolveSibling("pve-ssl.pem");
@@ -71,9 +77,10 @@ public final class Certificates {
     }
 
     /**
-     * Makes what is missing or damaged, and a node certificate that is near its end.
+     * Generates the keys and certificates that are missing or damaged, and renews this node's certificate if it expires
+     * soon.
      *
-     * @param force makes this node's certificate in any case
+     * @param force whether to reissue this node's certificate in any case
      */
     public void update(boolean force, Operator operator) throws IOException {
         String node = machine.name();
@@ -94,7 +101,7 @@ public final class Certificates {
         }
     }
 
-    /** Ends all logins, and the power of a removed node to make some. */
+    /** Replaces the ticket key. This invalidates all logins, and prevents a removed node from issuing new tickets. */
     public void replaceTicketKey(Operator operator) throws IOException {
         try (TreeLock _ = TreeLock.take(machine, "authkey", operator)) {
             machine.etcPve()
@@ -133,7 +140,7 @@ public final class Certificates {
             return present;
         }
         X509Certificate made = issuer().ca(key);
-        keepAside(CA, "does not fit its key, so the other nodes need 'pvecm updatecerts', too", operator);
+        keepAside(CA, "does not match its key, so the other nodes also need 'pvecm updatecerts'", operator);
         machine.etcPve().write(CA, Pem.of(made));
         return made;
     }
@@ -148,7 +155,7 @@ public final class Certificates {
             Path kept = DAMAGED.resolve(
                     file.getFileName() + "." + machine.time().instant().getEpochSecond());
             machine.etcPve().write(kept, files.read(file));
-            operator.warn(file + " " + fault + "; it is made anew, and kept as " + kept);
+            operator.warn(file + " " + fault + "; generating a new one, and keeping the old one as " + kept);
         }
     }
 
@@ -162,7 +169,10 @@ public final class Certificates {
                 : null;
     }
 
-    /** Never one that the operator got from another authority. */
+    /**
+     * Returns whether a node certificate was issued by an earlier cluster CA or expires soon. A certificate that the
+     * operator obtained from another CA is never stale.
+     */
     private boolean isStale(X509Certificate present, X509Certificate authority) {
         return present.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION)
                 && (!present.getIssuerX500Principal().equals(authority.getSubjectX500Principal())

@@ -17,11 +17,12 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Machine;
 
 /**
- * Lets one node join for a while, without root's password. The tree has only a hash of the secret, as the name of a file with the end of its time
- * and, once it is in use, the node.
+ * A join token, which lets one node join for a limited time without root's password. {@code /etc/pve} stores only a
+ * hash of the secret, as the name of a file. That file holds the expiry time and, once the token is in use, the name of
+ * the node.
  *
- * @param host a member
- * @param fingerprint of its certificate
+ * @param host the address of a member
+ * @param fingerprint the fingerprint of that member's certificate
  */
 public record Invitation(String host, String fingerprint, String secret) {
     public static final Path DIRECTORY = EtcPve.PRIVATE.resolve("invitations");
@@ -29,12 +30,12 @@ public record Invitation(String host, String fingerprint, String secret) {
     private static final String REALM = "@invitation";
     private static final String PREFIX = "quorate1.";
 
-    /** From this node. */
+    /** Issues an invitation to join through this node. */
     public static Invitation issue(Machine machine, Duration life) throws IOException {
         ClusterConf _ = machine.etcPve().requireCluster();
         machine.etcPve().requireQuorum();
         if (machine.hasPveproxy()) {
-            throw new Refusal("port 8006 is pveproxy's here, which knows no invitations; use 'pvecm add "
+            throw new Refusal("pveproxy serves port 8006 on this node and does not support invitations; use 'pvecm add "
                     + machine.address() + "'");
         }
         for (Path old : machine.files().filesBelow(DIRECTORY)) {
@@ -53,7 +54,7 @@ public record Invitation(String host, String fingerprint, String secret) {
         return invitation;
     }
 
-    /** One word that a shell leaves alone. */
+    /** Returns the join token as one word that needs no shell quoting. */
     public String text() {
         byte[] address = IpAddress.of(host).toBytes();
         byte[] fixed = HexFormat.of().parseHex(fingerprint.replace(":", "") + secret);
@@ -67,10 +68,10 @@ public record Invitation(String host, String fingerprint, String secret) {
     }
 
     public static Invitation parse(String text) throws Refusal {
-        // 32 and 16 bytes, then an address of 4 or 16
+        // The token holds a 32-byte fingerprint, a 16-byte secret, and an address of 4 or 16 bytes.
         if (!text.matches(Pattern.quote(PREFIX) + "([\\w-]{70}|[\\w-]{86})")) {
             throw new Refusal(
-                    "this is no invitation, or only a part of one; copy the whole word that 'pvecm invite' prints");
+                    "this invitation is invalid or incomplete; copy the whole join token that 'pvecm invite' prints");
         }
         byte[] bytes = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()));
         return new Invitation(
@@ -79,7 +80,7 @@ public record Invitation(String host, String fingerprint, String secret) {
                 HexFormat.of().formatHex(bytes, 32, 48));
     }
 
-    /** The name under which who knows the secret logs in. */
+    /** Returns the user name under which the holder of the secret logs in. */
     public static String userOf(String secret) {
         return Secrets.sha256(secret.getBytes(UTF_8)) + REALM;
     }
@@ -88,13 +89,15 @@ public record Invitation(String host, String fingerprint, String secret) {
         return user.matches("[0-9a-f]{64}" + REALM);
     }
 
-    /** Whether it is there and has not expired. */
+    /** Returns whether the invitation exists and has not expired. */
     public static boolean isOpen(Machine machine, String user) throws IOException {
         String end = isUser(user) ? machine.files().text(file(user)).split(" ")[0] : "";
         return end.matches("[0-9]{1,18}") && machine.time().instant().getEpochSecond() < Long.parseLong(end);
     }
 
-    /** From now on it is good for this node alone, which may try again. Nothing for other users. */
+    /**
+     * Binds the invitation to one node, which may retry with it. Does nothing if the user is not that of an invitation.
+     */
     public static void claim(Machine machine, String user, String node) throws IOException {
         if (isUser(user)) {
             String[] words = machine.files().text(file(user)).split(" ");
@@ -107,7 +110,7 @@ public record Invitation(String host, String fingerprint, String secret) {
         }
     }
 
-    /** The node has joined. */
+    /** Deletes the invitation after the node has joined. */
     public static void spend(Machine machine, String user) throws IOException {
         if (isUser(user)) {
             machine.files().deleteIfExists(file(user));

@@ -9,7 +9,10 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.Machine;
 import org.quorate.management.spi.FileAccess;
 
-/** All that a member has in the tree (spec 70 §1.5 steps 7 and 8, §1.9). For who has the {@link MachineLock}. */
+/**
+ * Generates the files that a member needs in {@code /etc/pve} (spec 70 §1.5 steps 7 and 8, §1.9). The caller must hold
+ * the {@link MachineLock}.
+ */
 public final class NodeFiles {
     private static final Path SCHEDULE = EtcPve.ROOT.resolve("vzdump.cron");
     private static final Path CRON = Path.of("/etc/cron.d/vzdump");
@@ -22,7 +25,11 @@ public final class NodeFiles {
         this.files = machine.files();
     }
 
-    /** @param keys of ssh that are to be let in, beside those that are */
+    /**
+     * Updates the certificates, the ssh keys and the vzdump schedule.
+     *
+     * @param keys ssh public keys to authorize in addition to the current ones
+     */
     public void update(boolean newCertificate, String keys, Operator operator) throws IOException {
         operator.tell("(re)generate node files");
         if (newCertificate) {
@@ -46,7 +53,7 @@ public final class NodeFiles {
         }
     }
 
-    /** So that programs can write the files that the file system observes. */
+    /** Creates the parent directories of the files that pmxcfs observes, so that programs can write those files. */
     public void makeObservedDirectories(Operator operator) throws IOException {
         for (String name : ObservedFiles.NAMES) {
             Path directory = Objects.requireNonNull(EtcPve.ROOT.resolve(name).getParent());

@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.quorate.base.RandomSource;
 import org.quorate.management.Refusal;
 
-/** Random words, and proofs of knowing one. */
+/** Generates random secrets, and computes hashes and HMAC proofs. */
 public final class Secrets {
 
     private Secrets() {}
@@ -22,12 +22,12 @@ public final class Secrets {
         return bytes;
     }
 
-    /** 128 bits in hexadecimal. */
+    /** Returns 128 random bits in hexadecimal. */
     public static String word(RandomSource source) {
         return HexFormat.of().formatHex(random(source, 16));
     }
 
-    /** In hexadecimal. */
+    /** Returns the digest in hexadecimal. */
     public static String digest(String algorithm, byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(bytes));
@@ -40,7 +40,10 @@ public final class Secrets {
         return digest("SHA-256", bytes);
     }
 
-    /** HMAC-SHA256 in hexadecimal, by a key derived for this purpose: it is of no use for another, such as the ring's packets. */
+    /**
+     * Returns an HMAC-SHA256 in hexadecimal. Its key is derived for the given purpose, so the result is useless for any
+     * other, such as forging corosync's packets.
+     */
     public static String proof(byte[] key, String purpose, String text) throws Refusal {
         if (key.length == 0) {
             throw new Refusal("the key for '" + purpose + "' is empty; run 'pvecm updatecerts'");
@@ -58,7 +61,7 @@ public final class Secrets {
         }
     }
 
-    /** In a time that does not tell where they differ. */
+    /** Compares two strings in constant time. */
     public static boolean areEqual(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(UTF_8), other.getBytes(UTF_8));
     }

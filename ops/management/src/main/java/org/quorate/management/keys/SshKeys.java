@@ -17,13 +17,16 @@ import org.quorate.management.host.Machine;
 import org.quorate.management.host.TreeLock;
 import org.quorate.management.spi.FileAccess;
 
-/** Lets root of each node log in on all others (spec 70 §1.3, §1.10). For who has the {@link MachineLock}. */
+/**
+ * Distributes ssh keys, so that root on each node can log in to all other nodes (spec 70 §1.3, §1.10). The caller must
+ * hold the {@link MachineLock}.
+ */
 public final class SshKeys {
     private static final Path HOME = Path.of("/root/.ssh");
     public static final Path IDENTITY = HOME.resolve("id_rsa");
     private static final Path OWN_KEY = HOME.resolve("id_rsa.pub");
     private static final Path AUTHORIZED = HOME.resolve("authorized_keys");
-    /** sshd reads it, too, unless it is told otherwise. */
+    /** The fallback list of authorized keys, which sshd also reads by default. */
     private static final Path FALLBACK = HOME.resolve("authorized_keys2");
 
     public static final Path SHARED = EtcPve.PRIVATE.resolve("authorized_keys");
@@ -45,7 +48,7 @@ public final class SshKeys {
         this.files = machine.files();
     }
 
-    /** Root's key and client settings. */
+    /** Creates root's ssh key and client settings if they are missing. */
     public void prepareClient() throws IOException {
         files.createPrivateDirectories(HOME);
         if (!files.exists(IDENTITY)) {
@@ -68,7 +71,7 @@ public final class SshKeys {
             return;
         }
         Matcher line = Pattern.compile("(?m)^#?PermitRootLogin.*$").matcher(settings);
-        // not at the end, where it could fall into a Match block
+        // A new line goes to the top, because at the end it could fall into a Match block.
         files.replace(
                 SSHD,
                 line.find() ? line.replaceFirst("PermitRootLogin yes") : "PermitRootLogin yes\n" + settings,
@@ -79,14 +82,17 @@ public final class SshKeys {
         }
     }
 
-    /** Who may log in as root here at present. */
+    /** Returns the keys that may currently log in as root on this machine. */
     public String authorized() throws IOException {
         Matcher copy = COPY.matcher(files.text(FALLBACK));
-        // a tree that was lost must not take the last copy with it
+        // If /etc/pve was lost, the fallback file is the last copy and must be preserved.
         return !files.exists(AUTHORIZED) && copy.find() ? copy.group(1) : files.text(AUTHORIZED);
     }
 
-    /** Puts the keys that root has let in, these, and root's own into the cluster's list, and makes that list root's. */
+    /**
+     * Merges root's authorized keys, the given keys and root's own key into the cluster's list, and links root's
+     * authorized_keys to that list.
+     */
     public void share(String more, Operator operator) throws IOException {
         prepareClient();
         try (TreeLock _ = lock(operator)) {
@@ -96,13 +102,16 @@ public final class SshKeys {
         keepCopy();
     }
 
-    /** With the node's name for a comment, by which {@link #forget} finds it. */
+    /** Returns root's public key with the node name as its comment, by which {@link #forget} finds it. */
     private String ownKey(String node) throws IOException {
         String[] words = files.text(OWN_KEY).strip().split("\\s+");
         return words.length < 2 ? "" : words[0] + ' ' + words[1] + " root@" + node;
     }
 
-    /** So that root is not locked out while the file system is stopped. Needs no lock but the machine's. */
+    /**
+     * Updates the fallback copy, so that root is not locked out while pmxcfs is stopped. It needs only the
+     * {@link MachineLock}.
+     */
     public void keepCopy() throws IOException {
         String wanted = wantedCopy();
         if (wanted != null) {
@@ -110,7 +119,7 @@ public final class SshKeys {
         }
     }
 
-    /** What {@link #keepCopy} would write; {@code null} if nothing. */
+    /** Returns what {@link #keepCopy} would write, or {@code null} if there is nothing to write. */
     public @Nullable String wantedCopy() throws IOException {
         boolean isShared =
                 files.isLink(AUTHORIZED) && files.readLink(AUTHORIZED).equals(SHARED);
@@ -125,7 +134,7 @@ public final class SshKeys {
         return wanted.equals(present) ? null : wanted;
     }
 
-    /** The file by which other nodes know this machine's sshd. */
+    /** Publishes this machine's ssh host key, by which the other nodes verify its sshd. */
     public void publishHostKey() throws IOException {
         String key = hostKey();
         if (!key.isEmpty()) {
@@ -164,7 +173,7 @@ public final class SshKeys {
         }
     }
 
-    /** Takes root's own key out under the name that this machine had, and no other. */
+    /** Removes root's own key under this machine's previous name from the cluster's list, and leaves all other keys. */
     public void forgetFormerName(String name, Operator operator) throws IOException {
         String line = ownKey(name);
         try (TreeLock _ = lock(operator)) {
@@ -178,7 +187,7 @@ public final class SshKeys {
         keepCopy();
     }
 
-    /** Takes the keys of a node's root and of its sshd out of the cluster's lists. */
+    /** Removes a node's root key and host key from the cluster's lists. */
     public void forget(ListedNode node, Operator operator) throws IOException {
         try (TreeLock _ = lock(operator)) {
             List<String> keys = files.text(SHARED).lines().toList();
@@ -201,7 +210,10 @@ public final class SshKeys {
         keepCopy();
     }
 
-    /** Also without lines that have the same key under another comment, unless that is another root's: cloned machines share one. */
+    /**
+     * Returns the lines without the root keys of a node. Lines with the same key under another comment are removed too,
+     * unless they name another node's root, because cloned machines share a key.
+     */
     static List<String> withoutRootOf(String node, List<String> lines) {
         String own = ".* root@" + Pattern.quote(node) + "(\\.\\S+)?\\s*";
         List<String> keys = lines.stream()

@@ -9,12 +9,15 @@ import java.util.regex.Pattern;
 import org.quorate.management.Refusal;
 import org.quorate.management.host.Machine;
 
-/** Proofs of a login that every node of the cluster accepts for two hours, and the tokens that go with changes (spec 70 §5). */
+/**
+ * Issues and verifies login tickets, which every node of the cluster accepts for two hours, and the CSRF tokens that
+ * write requests need (spec 70 §5).
+ */
 public final class Tickets {
     public static final String ROOT = "root@pam";
 
     private static final Duration LIFE = Duration.ofHours(2);
-    /** What another node's clock may be ahead. */
+    /** How far another node's clock may be ahead. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
     private static final Pattern FORM = Pattern.compile("(PVE:([^:]+):([0-9A-F]{8,12}))::([0-9a-f]{64})");
@@ -27,7 +30,7 @@ public final class Tickets {
         this.clock = clock;
     }
 
-    /** With the key that the cluster has now. */
+    /** Returns an instance that uses the cluster's current ticket key. */
     public static Tickets ofCluster(Machine machine) throws IOException {
         return new Tickets(machine.files().read(Certificates.TICKET_KEY), machine.time());
     }
@@ -37,7 +40,7 @@ public final class Tickets {
         return claim + "::" + Secrets.proof(key, "ticket", claim);
     }
 
-    /** Whose it is, if it is genuine and has not expired. */
+    /** Returns the user of a ticket, if the ticket is genuine and has not expired. */
     public Optional<String> user(String ticket) throws Refusal {
         Matcher parts = FORM.matcher(ticket);
         if (!parts.matches() || !Secrets.areEqual(parts.group(4), Secrets.proof(key, "ticket", parts.group(1)))) {
@@ -47,7 +50,10 @@ public final class Tickets {
         return age >= -SKEW.toSeconds() && age < LIFE.toSeconds() ? Optional.of(parts.group(2)) : Optional.empty();
     }
 
-    /** What a page of another site cannot know, though a browser would send the ticket for it. */
+    /**
+     * Returns the CSRF token of a ticket. A page from another site cannot know it, although the browser would send the
+     * ticket with that page's requests.
+     */
     public String csrfToken(String ticket) throws Refusal {
         return Secrets.proof(key, "csrf", ticket);
     }

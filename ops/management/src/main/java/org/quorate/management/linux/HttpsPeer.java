@@ -14,7 +14,10 @@ import org.quorate.management.Refusal;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.Peer;
 
-/** A node's port 8006. It is known by its certificate's fingerprint alone, and is sent nothing before that has been compared. */
+/**
+ * A client for port 8006 of another node. The node is identified only by the fingerprint of its certificate, and
+ * nothing is sent before that has been verified.
+ */
 final class HttpsPeer implements Peer {
     private static final Duration CONNECT = Duration.ofSeconds(3);
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
@@ -52,7 +55,7 @@ final class HttpsPeer implements Peer {
                 CHANGE_SECONDS);
     }
 
-    /** What whoever answers there shows. */
+    /** Returns the fingerprint of the certificate that the host presents, without verifying it. */
     static String fingerprintAt(String host) throws IOException {
         try {
             return ApiClient.fingerprintAt(host, CONNECT, HANDSHAKE);
@@ -86,9 +89,9 @@ final class HttpsPeer implements Peer {
         }
         return new IOException(
                 cause instanceof UnknownHostException
-                        ? "the name '" + host + "' resolves to no address"
+                        ? "the name '" + host + "' does not resolve to an address"
                         : "no answer from " + host + " port " + ApiClient.PORT + " (" + cause.getMessage()
-                                + "); see 'systemctl status quorate-api' there, and firewalls",
+                                + "); check 'systemctl status quorate-api' on that node, and the firewalls",
                 cause);
     }
 

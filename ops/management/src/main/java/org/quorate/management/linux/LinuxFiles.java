@@ -48,7 +48,10 @@ final class LinuxFiles implements FileAccess {
                 found.permissions().contains(PosixFilePermission.OWNER_WRITE)));
     }
 
-    /** Java reports these errors only by libc's translated text. A FUSE mount answers with the last two when its daemon has died. */
+    /**
+     * Returns whether an error means that the file is absent. Java reports these errors only by libc's translated text.
+     * A FUSE mount answers with the last two when its daemon has died.
+     */
     private static boolean meansAbsent(@Nullable String reason) {
         return IntStream.of(ENOTDIR, Errno.ENOTCONN, Errno.ECONNABORTED)
                 .anyMatch(errno -> Errno.localizedText(errno).equals(reason));

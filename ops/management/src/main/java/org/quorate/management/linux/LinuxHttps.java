@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.quorate.management.spi.Https;
 import org.quorate.management.spi.Peer;
 
-/** Makes {@link HttpsPeer}s. */
+/** Creates {@link HttpsPeer}s. */
 final class LinuxHttps implements Https {
     @Override
     public String fingerprintAt(String host) throws IOException {

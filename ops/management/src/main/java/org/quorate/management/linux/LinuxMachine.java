@@ -6,7 +6,7 @@ import org.quorate.management.x509.KeySource;
 
 /** The machine that this process runs on. */
 public final class LinuxMachine {
-    /** It has no state, so all threads may share it. */
+    /** The only instance. It has no state, so all threads may share it. */
     public static final Machine INSTANCE = new Machine(
             new LinuxFiles(),
             new LinuxPrograms(),

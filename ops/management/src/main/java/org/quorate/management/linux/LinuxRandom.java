@@ -3,7 +3,7 @@ package org.quorate.management.linux;
 import java.security.SecureRandom;
 import org.quorate.base.RandomSource;
 
-/** The kernel's randomness. */
+/** Provides random numbers from the kernel. */
 final class LinuxRandom implements RandomSource {
     /** This class defers the seeding, which most commands do not need. */
     private static final class Seeded {

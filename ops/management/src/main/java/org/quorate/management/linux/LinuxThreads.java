@@ -13,7 +13,10 @@ import org.quorate.management.spi.Threads;
 
 /** The threads of this process. */
 final class LinuxThreads implements Threads {
-    /** Enough for 32 nodes with two links, so that those which are down do not delay the others. */
+    /**
+     * The maximum number of concurrent tasks. It is enough for 32 nodes with two links, so nodes that are down do not
+     * delay the others.
+     */
     private static final int MOST_AT_ONCE = 64;
 
     @Override

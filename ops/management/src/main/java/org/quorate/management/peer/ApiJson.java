@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.management.Refusal;
 
-/** The envelope of the API's answers, in both directions (spec 70 §5). */
+/** Builds and parses the JSON envelope of the API's answers (spec 70 §5). */
 public final class ApiJson {
     public static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -32,7 +32,7 @@ public final class ApiJson {
         return json;
     }
 
-    /** A missing node for what is no JSON. */
+    /** Parses JSON. Returns Jackson's missing node if the input is not valid JSON. */
     public static JsonNode parse(byte[] bytes) {
         try {
             return MAPPER.readTree(bytes);
@@ -41,14 +41,18 @@ public final class ApiJson {
         }
     }
 
-    /** The members of an object, as parameters. */
+    /** Returns the members of a JSON object as request parameters. */
     public static Map<String, String> texts(JsonNode object) {
         Map<String, String> texts = new TreeMap<>();
         object.forEachEntry((name, value) -> texts.put(name, value.asText()));
         return texts;
     }
 
-    /** @param reason stands in for a message that the answer lacks */
+    /**
+     * Returns the data of a successful answer, or throws the error that the answer reports.
+     *
+     * @param reason the text to use if the answer has no message
+     */
     public static JsonNode data(int status, String reason, JsonNode answer) throws Refusal {
         if (status == HttpURLConnection.HTTP_OK && answer.has("data")) {
             return answer.get("data");
@@ -59,7 +63,7 @@ public final class ApiJson {
                 texts(answer.path("errors")));
     }
 
-    /** Bytes travel as the characters 0 to 255 (spec 70 §1.6). */
+    /** Encodes bytes as the characters 0 to 255, which is how the API transfers them (spec 70 §1.6). */
     public static String asText(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }

@@ -9,7 +9,10 @@ import org.quorate.management.host.Machine;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Tickets;
 
-/** One member asks another: the tree has the key for a ticket, and the certificate to expect. */
+/**
+ * Calls the API of another member. {@code /etc/pve} provides both the key to sign a ticket and the certificate to
+ * expect.
+ */
 public final class Fellows {
     public static final int QUESTION_SECONDS = 10;
 
@@ -19,7 +22,7 @@ public final class Fellows {
         this.machine = machine;
     }
 
-    /** At the first of its addresses that answers. */
+    /** Sends a request to the first address of the node that answers. */
     public JsonNode call(
             ListedNode node, int patienceSeconds, String method, String path, Map<String, String> parameters)
             throws IOException {

@@ -14,7 +14,10 @@ import org.quorate.management.host.Machine;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.spi.Peer;
 
-/** A node by root's ssh (spec 70 §1.4.3). The original's requests become its commands; Quorate's own go to {@code pvecm api}. */
+/**
+ * Calls another node's API over ssh as root (spec 70 §1.4.3). Proxmox's requests are translated into pvecm commands,
+ * and Quorate's extensions go to {@code pvecm api}.
+ */
 public final class SshPeer implements Peer {
     private static final String NODES = "/cluster/config/nodes/";
 
@@ -27,7 +30,7 @@ public final class SshPeer implements Peer {
         this.host = host;
     }
 
-    /** ssh itself asks for what it needs. */
+    /** Installs root's key on the host with {@code ssh-copy-id}, which prompts for whatever it needs. */
     public static SshPeer login(Machine machine, String host) throws IOException {
         new SshKeys(machine).prepareClient();
         if (machine.programs().runAtTerminal(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
@@ -55,13 +58,13 @@ public final class SshPeer implements Peer {
                 .run(ApiJson.MAPPER.writeValueAsBytes(parameters), remote(List.of("pvecm", "api", method, path)));
         if (ending.status() != 0) {
             throw ending.errors().contains("unknown command")
-                    ? new Refusal(Refusal.Kind.UNKNOWN_REQUEST, host + " has the original's pvecm")
+                    ? new Refusal(Refusal.Kind.UNKNOWN_REQUEST, host + " runs Proxmox's pvecm")
                     : new IOException("ssh " + host + ": " + ending.errors());
         }
         JsonNode answer = ApiJson.parse(ending.output());
         return ApiJson.data(
                 answer.path("status").asInt(),
-                "no answer of pvecm; does root's shell on " + host + " print something?",
+                "no valid answer from pvecm; does root's shell on " + host + " print something?",
                 answer);
     }
 

@@ -1,4 +1,4 @@
-/** Another node's API, by HTTPS or ssh. */
+/** Clients for another node's API, over HTTPS or ssh. */
 @NullMarked
 package org.quorate.management.peer;
 

@@ -60,7 +60,7 @@ public interface FileAccess {
      */
     void replace(Path file, byte[] content, String mode) throws IOException;
 
-    /** Removes what a process has left that was killed in {@link #replace}. */
+    /** Removes the temporary file that a process left behind when it was killed in {@link #replace}. */
     void discardUnfinished(Path file) throws IOException;
 
     /** Creates an empty file, and fails if the path exists. */

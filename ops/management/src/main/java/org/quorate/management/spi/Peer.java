@@ -11,10 +11,10 @@ public interface Peer {
     int CHANGE_SECONDS = 180;
 
     /**
-     * Returns the data of the answer.
+     * Sends a request and returns the data of the answer.
      *
-     * @param path without {@code /api2/json}
-     * @throws Refusal what the node refuses; any other exception means that no answer came
+     * @param path the path without {@code /api2/json}
+     * @throws Refusal if the node answers with an error; any other exception means that no answer arrived
      */
     JsonNode call(String method, String path, Map<String, String> parameters) throws IOException;
 

@@ -7,7 +7,10 @@ import org.quorate.management.Refusal;
 import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 
-/** The corosync of a machine, Quorate's or the original. Unless stated otherwise, a call throws a {@link Refusal} if it does not run or does not answer. */
+/**
+ * Queries and controls the corosync of a machine, whether it is Quorate's or the C implementation. Unless stated
+ * otherwise, a call throws a {@link Refusal} if corosync is not running or does not answer.
+ */
 public interface Ring {
     /** Returns false if no corosync accepts a connection. One that accepts it and does not answer is an error. */
     boolean isRunning() throws Refusal;
@@ -38,19 +41,23 @@ public interface Ring {
     /** Makes the corosync of another node exit. */
     void kill(int node, String reason) throws Refusal;
 
-    /** Whether it runs without quorum. The mount says so too, but only when the file system has heard of it. */
+    /**
+     * Returns whether corosync is running without quorum. The mount shows this too, but only after pmxcfs has been
+     * notified.
+     */
     default boolean lacksQuorum() throws Refusal {
         return isRunning() && !isQuorate();
     }
 
-    /** The listed nodes that are not in its ring. */
+    /** Returns the listed nodes that are not in the ring. */
     default List<ListedNode> absent(ClusterConf conf) throws Refusal {
         return without(conf, members());
     }
 
     /**
-     * The listed nodes whose votes it does not count; use this together with numbers of votes. While a new ring synchronises, which a
-     * quorum device can prolong, votes are those of the new ring but {@link #members} are those of the old one.
+     * Returns the listed nodes whose votes do not count. Use this method together with vote counts: while a new ring
+     * synchronises, which a QDevice can prolong, the votes are those of the new ring but {@link #members} are those of
+     * the old one.
      */
     default List<ListedNode> notCounted(ClusterConf conf) throws Refusal {
         return without(conf, counted(memberVotes()));

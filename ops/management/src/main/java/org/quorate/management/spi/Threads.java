@@ -14,6 +14,6 @@ public interface Threads {
     /** Runs the tasks concurrently. Returns the result of the first that succeeds, or nothing if none does in time. */
     <T> Optional<T> firstResult(List<Callable<T>> tasks, int seconds);
 
-    /** Forgets a pending Ctrl-C, which would otherwise also abort the rollback that follows it. */
+    /** Clears a pending Ctrl-C, which would otherwise also abort the rollback that follows it. */
     void clearInterrupt();
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
-/** The clocks of a machine, and waiting by them. */
+/** The clocks of a machine, with methods to sleep and to wait for a condition. */
 public interface Time extends InstantSource {
     /** A condition that is waited for. */
     @FunctionalInterface

@@ -60,7 +60,7 @@ public final class CertificateIssuer {
     private static final Duration TEN_YEARS = Duration.ofDays(3650);
     /** Certificates of a cluster are valid from yesterday, because the clock of another node may be behind. */
     private static final Duration BACKDATING = Duration.ofDays(1);
-    /** RFC 5280 allows no longer common name. */
+    /** The maximum length of a common name in RFC 5280. */
     private static final int MAX_COMMON_NAME = 64;
 
     /**
@@ -73,7 +73,12 @@ public final class CertificateIssuer {
     private final InstantSource clock;
     private final RandomGenerator random;
 
-    /** @param random gives serial numbers and the UUID of a CA; the secret nonce of an ECDSA signature always comes from the JDK */
+    /**
+     * Creates an issuer.
+     *
+     * @param random the source of serial numbers and of the UUID of a CA; the secret nonce of an ECDSA signature always
+     *     comes from the JDK
+     */
     public CertificateIssuer(InstantSource clock, RandomGenerator random) {
         this.clock = clock;
         this.random = random;
@@ -134,7 +139,9 @@ public final class CertificateIssuer {
                 alternativeNames(List.of(ip(IpAddress.of("127.0.0.1")), dns("localhost"), dns(node))));
     }
 
-    /** The result has 159 bits, so that its encoding with a sign fits the 20 bytes of RFC 5280. */
+    /**
+     * Returns a random serial number. It has 159 bits, so that its encoding with a sign fits the 20 bytes of RFC 5280.
+     */
     private BigInteger randomSerial() {
         byte[] bytes = new byte[20];
         random.nextBytes(bytes);

@@ -70,7 +70,7 @@ class NodeAdditionTest {
                                 .endsWith("error0: node 'c' is missing link 2, which is configured on other nodes"));
         assertThatThrownBy(() -> conf(FILE.replace("nodeid: 3", "nodeid: c")))
                 .isInstanceOf(Refusal.class)
-                .hasMessageContaining("is no number");
+                .hasMessageContaining("is not a number");
         assertThat(NodeAddition.warnings(conf(FILE), _ -> Optional.empty()))
                 .hasSize(2)
                 .last()

@@ -131,8 +131,8 @@ final class RulesTest {
                 """)).orElseThrow();
         assertThat(loaded.allowList().differencesTo(RULES))
                 .containsExactly(
-                        "10.0.0.2 is shut out of UDP port 5405",
-                        "10.0.0.9 is let in at UDP port 5405, but is neither a node nor named by --allow",
+                        "10.0.0.2 is blocked at UDP port 5405",
+                        "10.0.0.9 is allowed at UDP port 5405, but is neither a node nor named by --allow",
                         "TCP port 8006 is not guarded");
         assertThat(loaded.oddities()).singleElement().asString().contains("tcp dport 22 reject");
     }
@@ -144,7 +144,7 @@ final class RulesTest {
         LoadedRules half =
                 Xtables.iptables().read(List.of(v4, "-P INPUT ACCEPT\n")).orElseThrow();
         assertThat(half.allowList().ports()).isEmpty();
-        assertThat(half.oddities()).containsExactly("incoming packets do not pass the rules");
+        assertThat(half.oddities()).containsExactly("the rules are not applied to incoming packets");
 
         LoadedRules whole = Xtables.iptables()
                 .read(List.of(v4, v4.replace("10.0.0.1/32", "fd00::1/128")))

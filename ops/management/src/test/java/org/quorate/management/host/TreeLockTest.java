@@ -103,7 +103,7 @@ class TreeLockTest {
     private final FakeDirectory directory = new FakeDirectory();
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // set by JUnit
+    @SuppressWarnings("NullAway.Init") // JUnit sets this field.
     private Path run;
 
     private TreeLock command() {

@@ -22,8 +22,8 @@ class JoinChecksTest {
                 .isEqualTo(key);
         assertThatThrownBy(() -> JoinChecks.key(
                         welcome.put("corosync_authkey", ApiJson.asText(key).substring(0, 200))))
-                .hasMessageContaining("200 bytes came");
+                .hasMessageContaining("200 bytes arrived");
         assertThatThrownBy(() -> JoinChecks.key(ApiJson.object().put("corosync_authkey", "short")))
-                .hasMessageContaining("damaged on its way");
+                .hasMessageContaining("damaged in transit");
     }
 }

@@ -49,7 +49,7 @@ class CredentialsTest {
         String text = invitation.text();
         assertThat(Invitation.parse(text)).isEqualTo(invitation);
         assertThatThrownBy(() -> Invitation.parse(text.substring(0, text.length() - 1)))
-                .hasMessageContaining("only a part");
+                .hasMessageContaining("invalid or incomplete");
     }
 
     @Test

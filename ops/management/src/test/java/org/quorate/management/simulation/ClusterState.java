@@ -24,10 +24,11 @@ import org.quorate.management.x509.PrivateKeys;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
- * Everything that the machines of a cluster have: files, trees, units and votes. Two runs of one operation give equal states, because
- * these are left out: {@code config_version}, backups, the serial number of the CA, lock directories (they expire), empty directories
- * other than those of nodes, timestamps in names, and the order of ssh keys. A key counts as old or new, and a certificate by its subject
- * and by whether it fits its key and the CA.
+ * A comparable snapshot of all machines of a cluster: files, {@code /etc/pve}, units and votes. Two runs of one
+ * operation give equal states, because these are left out: {@code config_version}, backups, the serial number of the
+ * CA, lock directories (they expire), empty directories other than those of nodes, timestamps in names, and the order
+ * of ssh keys. A key counts as old or new, and a certificate by its subject and by whether it matches its key and the
+ * CA.
  */
 record ClusterState(Map<String, String> facts) {
     private static final Pattern VERSION = Pattern.compile("config_version: \\d+");

@@ -32,7 +32,7 @@ final class FakeCluster {
     final RandomSource random;
     final TestKeys keys;
     boolean isQnetdUp = true;
-    /** It grows with every change of a file, a unit or a ring. */
+    /** A counter that grows with every change of a file, a unit or a ring. */
     long changes;
 
     @Nullable
@@ -114,7 +114,7 @@ final class FakeCluster {
         events.add(new Event(now.plus(delay), sequence++, action));
     }
 
-    /** Runs the events that become due, and then the upkeep of each machine. */
+    /** Runs the events that become due, and then the {@link Upkeep} of each machine. */
     void advance(Duration time) {
         now = now.plus(time);
         while (!events.isEmpty() && !events.element().due.isAfter(now)) {

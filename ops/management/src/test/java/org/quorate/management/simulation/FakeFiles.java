@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.spi.FileAccess;
 
-/** The files of a simulated machine: its disk, and below {@code /etc/pve} the tree of its pmxcfs while that is mounted. */
+/**
+ * The files of a simulated machine: its disk, and below {@code /etc/pve} the files of its pmxcfs while that is mounted.
+ */
 final class FakeFiles implements FileAccess {
     private static final String MOUNT = "/etc/pve/";
     private static final String LOCAL = "/etc/pve/local";

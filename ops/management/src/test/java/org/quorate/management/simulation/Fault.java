@@ -4,7 +4,10 @@ package org.quorate.management.simulation;
 enum Fault {
     /** The calling process gets SIGKILL before the call. */
     KILL,
-    /** The same, and the operator starts the recovery at once, before any reload or upkeep. */
+    /**
+     * The calling process gets SIGKILL, and the operator starts the recovery at once, before any reload or background
+     * work.
+     */
     KILL_AND_RETRY,
     /** The command gets SIGINT before the call, so calls that wait fail until it clears the interrupt. */
     INTERRUPT,

@@ -15,7 +15,7 @@ final class FaultPlan {
      */
     record Step(String description, Set<Fault> faults) {}
 
-    /** It is filled only by a plan without a fault. */
+    /** The recorded calls. Only a plan without a fault records them. */
     final List<Step> steps = new ArrayList<>();
 
     final String peer;

@@ -15,10 +15,10 @@ class JoinAdviceTest {
     @ParameterizedTest
     @CsvSource({
         "a, 2, link0, 10.0.0.2, 0, give this machine another name",
-        "uplink, 1, link0, 10.0.0.2, 0, leave --nodeid out",
-        "b, 2, link0, 10.0.0.1, 0, give one free address",
-        "b, 2, link1, 10.0.1.2, 0, give one free address",
-        "b, 2, link0, fd00::2, 0, give one free address",
+        "uplink, 1, link0, 10.0.0.2, 0, omit --nodeid",
+        "b, 2, link0, 10.0.0.1, 0, specify one unused address",
+        "b, 2, link1, 10.0.1.2, 0, specify one unused address",
+        "b, 2, link0, fd00::2, 0, specify one unused address",
         "uplink, 2, link0, 10.0.0.2, 1, compare with /etc/pve/corosync.conf",
     })
     void aRefusedNodeGetsTheAdviceForItsMistake(

@@ -6,12 +6,12 @@ import java.util.Set;
 /**
  * An operation on a prepared cluster, with its documented recovery.
  *
- * @param start it is only ever copied
+ * @param start the initial cluster, which is only ever copied
  * @param peer another machine that takes part, or empty if there is none
  * @param recovery what the manual tells the operator to do after the command has failed or was killed
- * @param endsByItself whether the upkeep alone must complete the operation or roll it back
- * @param leftovers each leaves what the manual says that a failed attempt may leave
- * @param assertedOff the machines of which the operator asserts that they are off, as the manual demands for this operation
+ * @param endsByItself whether the {@code Upkeep} alone must complete the operation or roll it back
+ * @param leftovers operations that each produce a state which, according to the manual, a failed attempt may leave
+ * @param assertedOff the machines that the operator has declared to be off, as the manual demands for this operation
  */
 record Scenario(
         String name,

@@ -59,7 +59,7 @@ class VoteChangeTest {
         FakeNode member = cluster.node("a");
         assertThat(member.run((machine, operator) -> new Removal(machine).run("d", operator)))
                 .isFalse();
-        assertThat(cluster.transcript).anyMatch(line -> line.contains("has 2 votes and is not in the ring"));
+        assertThat(cluster.transcript).anyMatch(line -> line.contains("has 2 votes and is offline"));
         assertThat(member.confOnDisk().allVotes()).isEqualTo(5);
 
         Operator agreeing = new Operator() {
