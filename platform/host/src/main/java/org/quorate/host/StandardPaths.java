@@ -11,6 +11,9 @@ public final class StandardPaths {
     /** The key of the ring, unless the configuration names another. */
     public static final Path AUTHKEY = Path.of(DefaultPaths.AUTHKEY);
 
+    /** The second key file, which {@code pvecm rotate authkey} selects while it replaces the first. */
+    public static final Path NEXT_AUTHKEY = Path.of(DefaultPaths.AUTHKEY + ".next");
+
     /** The state directory of the cluster engine, unless the configuration names another. */
     public static final Path COROSYNC_STATE = Path.of(DefaultPaths.COROSYNC_STATE);
 

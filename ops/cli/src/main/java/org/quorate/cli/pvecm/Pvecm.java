@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.quorate.management.Given;
 import org.quorate.management.Refusal;
 import org.quorate.management.api.ClusterApi;
+import org.quorate.management.change.AuthkeyRotation;
 import org.quorate.management.change.CertificateUpdate;
 import org.quorate.management.change.Creation;
 import org.quorate.management.change.DeviceSetup;
@@ -31,6 +32,7 @@ import org.quorate.management.join.CatchUp;
 import org.quorate.management.join.JoinJournal;
 import org.quorate.management.join.Joining;
 import org.quorate.management.join.Reception;
+import org.quorate.management.keys.CaRotation;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.linux.LinuxMachine;
@@ -38,11 +40,11 @@ import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.posix.process.Accounts;
 
-/** {@code pvecm}: from the command line to the exit status (spec 70 §1). */
+/** Runs a {@code pvecm} command line and returns its exit status (spec 70 §1). */
 public final class Pvecm {
     private static final int FAILED = 255;
     private static final int NO_CLUSTER = 2;
-    /** Of {@code catchup}: the one status for which corosync.service does not start. */
+    /** The exit status of {@code catchup} on a removed node. Only this status keeps corosync.service from starting. */
     private static final int REMOVED = 3;
 
     private static final int INVITATION_MINUTES = 30;
@@ -136,6 +138,8 @@ public final class Pvecm {
             case DELNODE -> change(() -> new Removal(machine).run(given.text("node"), terminal));
             case LEAVE -> change(() -> new Leaving(machine).run(given.isOn("yes"), terminal));
             case RENAME -> change(() -> new Renaming(machine).run(given.text("name"), terminal));
+            case ROTATE_AUTHKEY -> change(() -> new AuthkeyRotation(machine).run(terminal));
+            case ROTATE_CA -> change(() -> new CaRotation(machine).run(terminal));
             case UPDATECERTS -> change(() -> new CertificateUpdate(machine).run(given, terminal));
             case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(() -> changeLink(verb, call));
             case QDEVICE_SETUP -> change(new DeviceSetup(machine, given, terminal)::setUp);
@@ -154,7 +158,7 @@ public final class Pvecm {
         void run() throws IOException;
     }
 
-    /** Ctrl-C, SIGTERM and a lost terminal interrupt it, and the process lives until it has taken back what it must. */
+    /** Runs an operation. Ctrl-C, SIGTERM or a lost terminal interrupts it, and the process exits only after the rollback. */
     private static int change(Step step) throws IOException {
         Thread worker = Thread.currentThread();
         Semaphore done = new Semaphore(0);
@@ -210,7 +214,7 @@ public final class Pvecm {
                 Stream.concat(Stream.of("quorumtool"), Stream.of(options)).toArray(String[]::new));
     }
 
-    /** The key is in it, and must pass any locale. */
+    /** Returns JSON in ASCII, because it may contain the authkey, which must survive any locale. */
     private static String inAscii(JsonNode json) throws IOException {
         return ApiJson.MAPPER
                 .writer()
@@ -223,7 +227,7 @@ public final class Pvecm {
         try {
             Map<String, String> parameters = ApiJson.texts(ApiJson.parse(System.in.readAllBytes()));
             if (!given.text("path").startsWith("/quorate/")) {
-                throw new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "only paths below /quorate are answered here");
+                throw new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "this command accepts only paths below /quorate");
             }
             return ApiJson.success(new ClusterApi(machine, System.err::println)
                             .answer(Tickets.ROOT, given.text("method"), given.text("path"), parameters))
@@ -241,12 +245,13 @@ public final class Pvecm {
         return removal.isPresent() ? REMOVED : 0;
     }
 
-    /** The word alone is on the standard output, for scripts. */
+    /** Prints a join token. Only the token goes to standard output, so that scripts can read it. */
     private int invite(int minutes) throws IOException {
-        String word = Invitation.issue(machine, Duration.ofMinutes(minutes)).text();
-        terminal.warn("Good for one node and " + minutes
-                + " minutes, and worth root's password. There, run 'pvecm add --invite -' and paste this word:");
-        return print(word);
+        String token = Invitation.issue(machine, Duration.ofMinutes(minutes)).text();
+        terminal.warn("This single-use join token is valid for " + minutes
+                + " minutes. Keep it as secret as root's password.\n"
+                + "On the new node, run 'pvecm add --invite -' and paste it:");
+        return print(token);
     }
 
     private void changeLink(Verb verb, Verb.Call call) throws IOException {

@@ -20,7 +20,7 @@ import org.quorate.management.change.DeviceSetup;
 import org.quorate.management.change.LinkChange;
 import org.quorate.management.conf.NodeAddition;
 
-/** The commands of {@code pvecm} with what they take (spec 70 §1.2), and how their words are read (spec 70 §1.1). */
+/** Lists the commands of {@code pvecm} with their parameters (spec 70 §1.2), and parses their arguments (spec 70 §1.1). */
 public enum Verb {
     ADD("add", joining(Signature.ofNode(0))),
     ADDNODE("addnode", NodeAddition.PARAMETERS),
@@ -53,9 +53,11 @@ public enum Verb {
     LEAVE("leave", Signature.NONE.flag("yes")),
     QDEVICE_STATUS("qdevice status", Signature.NONE.flag("verbose")),
     RENAME("rename", Signature.NONE.required("name", ValueFormat.NODE)),
-    REPLACE("replace", joining(Signature.NONE));
+    REPLACE("replace", joining(Signature.NONE)),
+    ROTATE_AUTHKEY("rotate authkey", Signature.NONE),
+    ROTATE_CA("rotate ca", Signature.NONE);
 
-    /** @param rest the words behind the required ones */
+    /** Holds a parsed command line; {@code rest} has the arguments after the required ones. */
     record Call(Given given, List<String> rest) {}
 
     private final String words;
@@ -78,21 +80,21 @@ public enum Verb {
         return words;
     }
 
-    /** Their names. */
+    /** Returns the names of the optional parameters. */
     public List<String> options() {
         return signature.formats().keySet().stream()
                 .filter(name -> !signature.required().contains(name))
                 .toList();
     }
 
-    /** The one that a command line begins with. */
+    /** Returns the command that a command line begins with. */
     static Optional<Verb> of(List<String> line) {
         return Stream.of(values())
                 .filter(verb -> Collections.indexOfSubList(line, List.of(verb.words.split(" "))) == 0)
                 .findFirst();
     }
 
-    /** @param line with the command's own words */
+    /** Parses a command line that begins with this command's name. */
     Call read(List<String> line, Operator operator) throws Refusal {
         Deque<String> open = new ArrayDeque<>(line.subList(words.split(" ").length, line.size()));
         Map<String, String> values = new HashMap<>();
@@ -108,7 +110,7 @@ public enum Verb {
                 plain.add(word);
             }
         }
-        // an invitation has the host in it
+        // A join token contains the host.
         List<String> required = plain.isEmpty() && values.containsKey("invite") && !values.containsKey("use_ssh")
                 ? List.of()
                 : signature.required();
@@ -125,7 +127,7 @@ public enum Verb {
 
     private void readOption(String[] parts, Deque<String> open, Map<String, String> values, Operator operator)
             throws Refusal {
-        // the beginning of a name will do, as in the guides' 'updatecerts -f'
+        // A unique prefix of an option is accepted, because guides use 'updatecerts -f'.
         List<String> meant = options().contains(parts[0])
                 ? List.of(parts[0])
                 : options().stream().filter(name -> name.startsWith(parts[0])).toList();
@@ -140,7 +142,7 @@ public enum Verb {
         if (parts.length == 2) {
             values.put(name, parts[1]);
         } else if (ValueFormat.FLAG.equals(signature.formats().get(name))) {
-            // the 1 of 'expected --others-are-off 1' is the number
+            // In 'expected --others-are-off 1', the 1 is the number of votes and not the value of the flag.
             boolean hasValue =
                     this != EXPECTED && !open.isEmpty() && ValueFormat.FLAG.objection(name, open.element()) == null;
             values.put(name, hasValue ? open.remove() : "1");

@@ -27,6 +27,7 @@ import org.quorate.management.join.InboundProbe;
 import org.quorate.management.join.Joining;
 import org.quorate.management.join.Reception;
 import org.quorate.management.keys.Invitation;
+import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.Fellows;
@@ -155,6 +156,14 @@ public final class ClusterApi {
 
     private void addOwn(Reception reception) {
         view(EveryNode.PATH, (_, _) -> new EveryNode(machine).answer());
+        route("POST " + StagedAuthkey.STAGE_PATH, Audience.ROOT, StagedAuthkey.STAGE_PARAMETERS, (given, _) -> {
+            new StagedAuthkey(machine).stage(given);
+            return null;
+        });
+        route("POST " + StagedAuthkey.INSTALL_PATH, Audience.ROOT, StagedAuthkey.INSTALL_PARAMETERS, (given, _) -> {
+            new StagedAuthkey(machine).install(given);
+            return null;
+        });
         route(
                 "POST " + CatchUp.PATH,
                 Audience.ANYBODY,

@@ -20,6 +20,7 @@ import org.quorate.management.host.MachineLock;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.SshKeys;
+import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -31,7 +32,6 @@ public final class Creation {
             .required("clustername", ValueFormat.NODE.upTo(15))
             .optional("token-coefficient", ValueFormat.atLeast(0));
 
-    private static final int KEY_BYTES = 256;
     private static final int TOKEN_COEFFICIENT_MS = 125;
     private static final int START_SECONDS = 60;
 
@@ -122,10 +122,10 @@ public final class Creation {
         if (files.exists(file)) {
             throw new Refusal("key file '" + file + "' already exists");
         }
-        operator.tell("Corosync Cluster Engine Authentication key generator.\nGathering " + 8 * KEY_BYTES
+        operator.tell("Corosync Cluster Engine Authentication key generator.\nGathering " + 8 * StagedAuthkey.KEY_BYTES
                 + " bits for key from /dev/urandom.");
         files.createParents(file);
-        files.replace(file, Secrets.random(machine.random(), KEY_BYTES), "r--------");
+        files.replace(file, Secrets.random(machine.random(), StagedAuthkey.KEY_BYTES), "r--------");
         operator.tell("Writing corosync key to " + file + '.');
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.management.conf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfDocument.Section;
@@ -118,6 +120,15 @@ public final class ClusterConf {
 
     public void setVersion(long version) throws Refusal {
         required("totem").set("config_version", Long.toString(version));
+    }
+
+    /** Sets {@code totem.keyfile}, or removes it for {@code null}, which selects the default file. */
+    public void setKeyFile(@Nullable Path file) throws Refusal {
+        if (file == null) {
+            required("totem").remove("keyfile");
+        } else {
+            required("totem").set("keyfile", file.toString());
+        }
     }
 
     public boolean hasQuorumDevice() {

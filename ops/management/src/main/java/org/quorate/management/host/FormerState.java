@@ -32,7 +32,12 @@ public final class FormerState {
     private static final List<Path> FILES = Stream.concat(
                     Stream.of("config.db", "config.db-wal", "config.db-shm", "config.db-journal", "changes", "cluster")
                             .map(StandardPaths.PMXCFS_STATE::resolve),
-                    Stream.of("authkey", "corosync.conf", "corosync.conf.last-good", "corosync.conf.taken-back")
+                    Stream.of(
+                                    "authkey",
+                                    "authkey.next",
+                                    "corosync.conf",
+                                    "corosync.conf.last-good",
+                                    "corosync.conf.taken-back")
                             .map(StandardPaths.AUTHKEY::resolveSibling))
             .toList();
 

@@ -25,6 +25,7 @@ import org.quorate.management.host.MachineLock;
 import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Secrets;
+import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
 
@@ -217,6 +218,7 @@ public final class Reception {
     }
 
     private void requireTurn(String node) throws IOException {
+        StagedAuthkey.requireNoRotation(etcPve.conf());
         Optional<Probation> other =
                 Probation.current(machine).filter(probation -> !probation.node().equals(node));
         if (other.isPresent()) {

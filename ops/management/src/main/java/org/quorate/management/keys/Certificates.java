@@ -34,17 +34,20 @@ import org.quorate.management.x509.SerialFile;
 public final class Certificates {
     public static final Path TICKET_KEY = EtcPve.PRIVATE.resolve("authkey.key");
     private static final Path TICKET_PUBLIC_KEY = EtcPve.ROOT.resolve("authkey.pub");
-    private static final Path WWW_KEY = EtcPve.ROOT.resolve("pve-www.key");
-    private static final Path CA_KEY = EtcPve.PRIVATE.resolve("pve-root-ca.key");
-    private static final Path CA = EtcPve.ROOT.resolve("pve-root-ca.pem");
-    private static final Path SERIAL = EtcPve.PRIVATE.resolve("pve-root-ca.srl");
+    static final Path WWW_KEY = EtcPve.ROOT.resolve("pve-www.key");
+    static final Path CA_KEY = EtcPve.PRIVATE.resolve("pve-root-ca.key");
+    static final Path CA = EtcPve.ROOT.resolve("pve-root-ca.pem");
+    static final Path SERIAL = EtcPve.PRIVATE.resolve("pve-root-ca.srl");
     private static final Path DAMAGED = EtcPve.PRIVATE.resolve("damaged");
 
     /** The files that a node does not keep when it leaves the cluster. */
     public static final List<Path> OF_THE_CLUSTER =
             List.of(TICKET_KEY, TICKET_PUBLIC_KEY, WWW_KEY, CA_KEY, CA, SERIAL, DAMAGED);
 
-    private static final int NODE_DAYS = 730;
+    /** The cluster-wide lock that protects all keys and certificates. */
+    static final String LOCK = "authkey";
+
+    static final int NODE_DAYS = 730;
     private static final int LEAST_DAYS_LEFT = 14;
 
     private final Machine machine;
@@ -61,7 +64,15 @@ public final class Certificates {
      */
     public Path served(String node) throws IOException {
         Path own = EtcPve.NODES.resolve(node).resolve("pveproxy-ssl.pem");
-        return files.exists(own) ? own : own.resolveSibling("pve-ssl.pem");
+        return files.exists(own) ? own : nodeCertificate(node);
+    }
+
+    static Path nodeCertificate(String node) {
+        return EtcPve.NODES.resolve(node).resolve("pve-ssl.pem");
+    }
+
+    static boolean isIssuedByCluster(X509Certificate certificate) {
+        return certificate.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION);
     }
 
     public static Path keyOf(Path certificate) {
@@ -85,12 +96,12 @@ public final class Certificates {
     public void update(boolean force, Operator operator) throws IOException {
         String node = machine.name();
         machine.etcPve().makeNodeDirectories(node);
-        try (TreeLock _ = TreeLock.take(machine, "authkey", operator)) {
+        try (TreeLock _ = TreeLock.take(machine, LOCK, operator)) {
             ensureTicketKeys(operator);
             ensureKey(WWW_KEY, KeySource.Type.RSA_2048, operator);
             KeyPair caKey = ensureKey(CA_KEY, KeySource.Type.RSA_4096, operator);
             X509Certificate authority = ensureAuthority(caKey, operator);
-            Path file = EtcPve.NODES.resolve(node).resolve("pve-ssl.pem");
+            Path file = nodeCertificate(node);
             KeyPair key = ensureKey(keyOf(file), KeySource.Type.RSA_2048, operator);
             X509Certificate present = fitting(file, key);
             if (force || present == null || isStale(present, authority)) {
@@ -103,7 +114,7 @@ public final class Certificates {
 
     /** Replaces the ticket key. This invalidates all logins, and prevents a removed node from issuing new tickets. */
     public void replaceTicketKey(Operator operator) throws IOException {
-        try (TreeLock _ = TreeLock.take(machine, "authkey", operator)) {
+        try (TreeLock _ = TreeLock.take(machine, LOCK, operator)) {
             machine.etcPve()
                     .write(
                             TICKET_KEY,
@@ -174,7 +185,7 @@ public final class Certificates {
      * operator obtained from another CA is never stale.
      */
     private boolean isStale(X509Certificate present, X509Certificate authority) {
-        return present.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION)
+        return isIssuedByCluster(present)
                 && (!present.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
                         || daysLeft(present) < LEAST_DAYS_LEFT);
     }

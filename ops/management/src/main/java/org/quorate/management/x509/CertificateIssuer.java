@@ -15,6 +15,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -63,12 +65,31 @@ public final class CertificateIssuer {
     /** The maximum length of a common name in RFC 5280. */
     private static final int MAX_COMMON_NAME = 64;
 
+    /** The loopback addresses of a node certificate, as the JDK formats them. */
+    private static final List<String> LOOPBACK = List.of("127.0.0.1", "0:0:0:0:0:0:0:1");
+
     /**
      * What the certificate of a node identifies.
      *
      * @param fullName the name with its domain, or the name again if the machine has no domain
      */
-    public record NodeNames(String name, String fullName, IpAddress address) {}
+    public record NodeNames(String name, String fullName, IpAddress address) {
+        /** Returns the names in a node's certificate, or nothing if it has no address other than the loopback addresses. */
+        public static Optional<NodeNames> of(String node, X509Certificate certificate) throws GeneralSecurityException {
+            String fullName = node;
+            IpAddress address = null;
+            for (List<?> entry :
+                    Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of())) {
+                String value = String.valueOf(entry.get(1));
+                if (entry.getFirst().equals(GeneralName.dNSName) && value.startsWith(node + '.')) {
+                    fullName = value;
+                } else if (entry.getFirst().equals(GeneralName.iPAddress) && !LOOPBACK.contains(value)) {
+                    address = IpAddress.parse(value);
+                }
+            }
+            return address == null ? Optional.empty() : Optional.of(new NodeNames(node, fullName, address));
+        }
+    }
 
     private final InstantSource clock;
     private final RandomGenerator random;

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.Certificates;
 import org.quorate.management.spi.FileAccess;
@@ -124,7 +125,7 @@ record ClusterState(Map<String, String> facts) {
                                             Arrays.equals(Pem.of(pair.getPublic()), content.getBytes(ISO_8859_1)))
                                     .isPresent());
         }
-        return content.startsWith("-----BEGIN") || path.endsWith("/authkey") ? age : content;
+        return content.startsWith("-----BEGIN") || path.startsWith(StandardPaths.AUTHKEY.toString()) ? age : content;
     }
 
     private static String contentOf(Map<String, Entry> entries, String path) {

@@ -142,6 +142,7 @@ final class FakeCluster {
         changes++;
         if (path.startsWith("/etc/corosync/")) {
             checker.check();
+            nodes.forEach(AuthkeyChecker::check);
         }
     }
 

@@ -42,8 +42,8 @@ final class FakeCorosync {
 
     final FakeNode node;
     final int id;
-    final String key;
     final VotequorumService votequorum;
+    String key;
     List<FakeCorosync> ring = List.of();
 
     /** All that the start and the reloads have read. It determines the result of the next reload, so that result can be cached. */
@@ -60,7 +60,7 @@ final class FakeCorosync {
         this.node = node;
         configuration = accepted.configuration();
         id = configuration.cluster().localNodeId();
-        key = node.files.content(StandardPaths.AUTHKEY);
+        key = AuthkeyChecker.keyOnDisk(node);
         remember();
         accepted.map().withPrefix("").forEach(cmap::set);
         VotequorumHost host = new VotequorumHost(message -> outbox.add(new Message(id, message)));
@@ -177,12 +177,18 @@ final class FakeCorosync {
         if (result instanceof ReloadResult.Ready ready) {
             ready.apply(cmap);
             configuration = ready.configuration();
+            key = AuthkeyChecker.keyOnDisk(node);
+            protection = null;
         }
         ConfigurationReload.finish(cmap, result.status());
     }
 
     private void remember() {
-        history.addAll(List.of(node.label, node.hostName, key, node.files.content(StandardPaths.COROSYNC_CONF)));
+        history.addAll(List.of(
+                node.label,
+                node.hostName,
+                AuthkeyChecker.keyOnDisk(node),
+                node.files.content(StandardPaths.COROSYNC_CONF)));
     }
 
     boolean hasDeviceConfigured() {

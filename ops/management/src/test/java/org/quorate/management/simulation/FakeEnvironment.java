@@ -39,7 +39,12 @@ final class FakeEnvironment implements HostEnvironment, CorosyncConfReader {
     public ConfigurationResult read(byte[] content) {
         draft = new String(content, ISO_8859_1);
         return CACHE.computeIfAbsent(
-                List.of(draft, node.hostName, node.addresses, node.files.content(StandardPaths.AUTHKEY)),
+                List.of(
+                        draft,
+                        node.hostName,
+                        node.addresses,
+                        node.files.content(StandardPaths.AUTHKEY),
+                        node.files.content(StandardPaths.NEXT_AUTHKEY)),
                 _ -> ConfigurationReader.read(DRAFT, this));
     }
 

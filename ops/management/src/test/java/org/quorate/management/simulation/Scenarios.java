@@ -16,6 +16,7 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
 import org.quorate.management.ValueFormat;
+import org.quorate.management.change.AuthkeyRotation;
 import org.quorate.management.change.CertificateUpdate;
 import org.quorate.management.change.Creation;
 import org.quorate.management.change.DeviceSetup;
@@ -28,6 +29,7 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.MachineLock;
 import org.quorate.management.join.Joining;
 import org.quorate.management.join.Reception;
+import org.quorate.management.keys.CaRotation;
 import org.quorate.management.keys.Invitation;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.SshKeys;
@@ -181,6 +183,8 @@ final class Scenarios {
                                 "",
                                 on("a", (machine, operator) -> new ExpectedVotes(machine).set(1, true, operator)))
                         .assertingOff("b", "c"),
+                Scenario.of("rotate authkey", three, "b", rotateAuthkey("a")),
+                Scenario.of("rotate ca", three, "b", rotateCa()),
                 Scenario.of("updatecerts --force", three, "", updatecerts("force", "1")),
                 Scenario.of("updatecerts with a damaged key of the CA", damaged, "", updatecerts()));
     }
@@ -268,6 +272,14 @@ final class Scenarios {
                 command.run(change);
             }
         });
+    }
+
+    static Operation rotateAuthkey(String label) {
+        return on(label, (machine, operator) -> new AuthkeyRotation(machine).run(operator));
+    }
+
+    static Operation rotateCa() {
+        return on("a", (machine, operator) -> new CaRotation(machine).run(operator));
     }
 
     private static Operation updatecerts(String... options) {
