@@ -1,4 +1,4 @@
-/** Identifiers, codec conventions, timers and log events shared by every room; depends on nothing. */
+/** Provides the identifiers, codec helpers, timers and log events that all modules share. It has no dependencies. */
 module org.quorate.base {
     requires static transitive org.jspecify;
 

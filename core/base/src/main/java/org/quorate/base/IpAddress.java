@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A numeric IPv4 or IPv6 address without name resolution, for rooms that must not know the network. Equality is by address
- * bytes and scope.
+ * A numeric IPv4 or IPv6 address without name resolution, for modules that must not access the network. Two addresses
+ * are equal if their bytes and scopes are.
  */
 public final class IpAddress implements Comparable<IpAddress> {
-    /** A hexadecimal, octal or decimal number as C writes it, short enough for a long. */
+    /** Matches a hexadecimal, octal or decimal number in C syntax that is short enough for a long. */
     private static final Pattern LIBC_NUMBER = Pattern.compile("0[xX]0*[0-9a-fA-F]{1,8}|0+[0-7]{0,11}|[1-9][0-9]{0,9}");
 
     private final byte[] bytes;
@@ -24,16 +24,20 @@ public final class IpAddress implements Comparable<IpAddress> {
     }
 
     /**
+     * Creates an address without a scope.
+     *
      * @param bytes 4 or 16 bytes in network order; copied
-     * @throws IllegalArgumentException for another length
+     * @throws IllegalArgumentException for any other length
      */
     public static IpAddress ofBytes(byte[] bytes) {
         return ofBytes(bytes, 0);
     }
 
     /**
+     * Creates an address with a scope.
+     *
      * @param bytes 4 or 16 bytes in network order; copied
-     * @param scopeId interface index of a scoped IPv6 address; 0 for none
+     * @param scopeId the interface index of a scoped IPv6 address; 0 for none
      */
     public static IpAddress ofBytes(byte[] bytes, int scopeId) {
         if (bytes.length != 4 && bytes.length != 16) {
@@ -77,12 +81,15 @@ public final class IpAddress implements Comparable<IpAddress> {
                 new byte[] {(byte) (address >> 24), (byte) (address >> 16), (byte) (address >> 8), (byte) address}, 0);
     }
 
-    /** Whether the text has only digits and dots but is no address for {@link #parseLikeLibc}, such as {@code 08.0.0.1}. */
+    /**
+     * Returns whether the text has only digits and dots but is rejected by {@link #parseLikeLibc}, such as
+     * {@code 08.0.0.1}.
+     */
     public static boolean isMalformedNumber(String text) {
         return text.matches("[0-9.]+") && parseLikeLibc(text) == null;
     }
 
-    /** As {@link #parse}, for text known to be an address. */
+    /** Parses text that is known to be an address, with the syntax of {@link #parse}. */
     public static IpAddress of(String text) {
         IpAddress address = parse(text);
         if (address == null) {
@@ -95,12 +102,12 @@ public final class IpAddress implements Comparable<IpAddress> {
         return bytes.length == 16;
     }
 
-    /** A copy of the 4 or 16 bytes in network order. */
+    /** Returns a copy of the 4 or 16 bytes in network order. */
     public byte[] toBytes() {
         return bytes.clone();
     }
 
-    /** Interface index of a scoped IPv6 address, else 0. */
+    /** Returns the interface index of a scoped IPv6 address, or 0 if there is no scope. */
     public int scopeId() {
         return scopeId;
     }
@@ -109,7 +116,7 @@ public final class IpAddress implements Comparable<IpAddress> {
         return new IpAddress(bytes, newScopeId);
     }
 
-    /** Whether both name the same address, whatever their scopes. */
+    /** Returns whether the two addresses are equal, ignoring their scopes. */
     public boolean isSameAddress(IpAddress other) {
         return Arrays.equals(bytes, other.bytes);
     }
@@ -130,7 +137,7 @@ public final class IpAddress implements Comparable<IpAddress> {
         return 31 * Arrays.hashCode(bytes) + scopeId;
     }
 
-    /** Numeric text without scope, IPv6 shortened as RFC 5952. */
+    /** Returns the numeric text without the scope. IPv6 addresses are shortened according to RFC 5952. */
     @Override
     public String toString() {
         return text;

@@ -1,19 +1,21 @@
 package org.quorate.base;
 
 /**
- * Identifies one configuration of a Totem ring (spec 20 §2.1). On the wire 12 bytes: representative u32, sequence u64.
+ * Identifies one configuration of a Totem ring (spec 20 §2.1). It takes 12 bytes on the wire: the representative (u32)
+ * and the sequence number (u64).
  *
- * @param rep node id of the representative, unsigned; 0 only in {@link #NONE}
- * @param seq ring sequence number, unsigned 64 bit; each new ring has a greater one than all rings its members knew
+ * @param rep the unsigned node id of the representative; 0 only in {@link #NONE}
+ * @param seq the ring sequence number, unsigned 64 bit; a new ring has a greater one than all rings that its members
+ *     knew
  */
 public record RingId(int rep, long seq) {
-    /** Bytes on the wire. */
+    /** The size on the wire, in bytes. */
     public static final int BYTES = 12;
 
-    /** "No ring yet". */
+    /** The value that means that no ring has been formed yet. */
     public static final RingId NONE = new RingId(0, 0);
 
-    /** As the tools print it: {@code <rep hex>.<seq hex>}, for example {@code 1.2b}. */
+    /** Formats the id as corosync's tools do: {@code <rep hex>.<seq hex>}, for example {@code 1.2b}. */
     @Override
     public String toString() {
         return Integer.toHexString(rep) + '.' + Long.toHexString(seq);

@@ -5,15 +5,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the word that was meant by one that does not exist. */
+/** Suggests the intended word for a misspelled one. */
 public final class Spelling {
     private static final Pattern LONG_OPTION = Pattern.compile("--[a-z][a-z-]*[a-z]");
 
     private Spelling() {}
 
     /**
-     * The nearest of the known words, by letters that are wrong, missing, too many or swapped, at most one in three; or the one that
-     * begins so. {@code null} if none is near.
+     * Returns the known word with the smallest edit distance, allowing about one edit per three letters. A known word
+     * that starts with the given one counts as one edit. Returns {@code null} if no word is close enough.
      */
     public static @Nullable String nearest(String word, Collection<String> known) {
         String letters = letters(word);
@@ -31,20 +31,23 @@ public final class Spelling {
         return found;
     }
 
-    /** {@code "; did you mean 'WORD'?"}, to be put behind a message, or nothing if no known word is near. */
+    /**
+     * Returns {@code "; did you mean 'WORD'?"} for appending to a message, or an empty string if no known word is
+     * close.
+     */
     public static String hint(String word, Collection<String> known) {
         String found = nearest(word, known);
         return found == null ? "" : "; did you mean '" + found + "'?";
     }
 
-    /** As {@link #hint(String, Collection)}, with the long options that a help text tells. */
+    /** Works like {@link #hint(String, Collection)}, taking the long options in a help text as the known words. */
     public static String hint(String option, String helpText) {
         return hint(
                 option,
                 LONG_OPTION.matcher(helpText).results().map(MatchResult::group).toList());
     }
 
-    /** Without the dashes of an option, which nobody gets wrong. */
+    /** Strips the leading dashes of an option, so that they do not count as matching letters. */
     private static String letters(String word) {
         int start = 0;
         while (start < word.length() && word.charAt(start) == '-') {
@@ -53,7 +56,7 @@ public final class Spelling {
         return word.substring(start);
     }
 
-    /** Letters that are wrong, missing, too many or swapped: the optimal string alignment. */
+    /** Returns the optimal string alignment distance: the number of wrong, missing, extra or swapped letters. */
     public static int distance(String a, String b) {
         int[][] steps = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {

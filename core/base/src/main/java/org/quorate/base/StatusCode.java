@@ -1,6 +1,6 @@
 package org.quorate.base;
 
-/** Result of a client call: the numbers and names of {@code cs_error_t} (spec 50 §13). */
+/** The result of a client call, with the numbers and names of {@code cs_error_t} (spec 50 §13). */
 public enum StatusCode {
     OK(1),
     LIBRARY(2),
@@ -39,20 +39,20 @@ public enum StatusCode {
         this.number = number;
     }
 
-    /** The {@code cs_error_t} value on the wire and in tool messages. */
+    /** Returns the {@code cs_error_t} value that is used on the wire and in the tools' messages. */
     public int number() {
         return number;
     }
 
-    /** For example {@code CS_ERR_NOT_EXIST}, or {@code CS_OK}. */
+    /** Returns corosync's name for this code, for example {@code CS_ERR_NOT_EXIST} or {@code CS_OK}. */
     public String csName() {
         return this == OK ? "CS_OK" : "CS_ERR_" + name();
     }
 
     /**
-     * The code with this number.
+     * Returns the code with this number.
      *
-     * @throws IllegalArgumentException if no code has it
+     * @throws IllegalArgumentException if there is no such code
      */
     public static StatusCode ofNumber(int number) {
         for (StatusCode code : values()) {

@@ -1,4 +1,6 @@
-/** Identifiers of a cluster: nodes, rings, addresses, status codes; and injected randomness. */
+/**
+ * Defines the identifiers of a cluster (nodes, rings, addresses, status codes) and the injectable source of randomness.
+ */
 @NullMarked
 package org.quorate.base;
 

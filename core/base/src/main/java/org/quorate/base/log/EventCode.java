@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a log line reports, independent of its wording. Programs select and interpret lines by this code, never by their text. Each
- * constant names the values of {@link EventData} that its lines carry.
+ * Identifies what a log line reports, independent of its wording. Programs select and interpret lines by this code,
+ * never by their text. Each constant names the values of {@link EventData} that its lines carry.
  */
 public enum EventCode {
-    /** A line that only people read, so that its level is all that a program needs to know. */
+    /** The line is meant only for people, so a program needs to know nothing but its level. */
     MESSAGE("message"),
 
     /** The daemon has started. */
@@ -78,7 +78,7 @@ public enum EventCode {
     PACKET_REJECTED("packet-rejected"),
     /** {@code amount} packets were dropped. The {@code subject} identifies the source address and the reason. */
     PACKETS_DROPPED("packets-dropped"),
-    /** The machine at the address in {@code subject} has refused {@code amount} packets by ICMP. */
+    /** The machine at the address in {@code subject} has refused {@code amount} packets with an ICMP error. */
     PORT_REFUSED("port-refused");
 
     private final String id;
@@ -87,7 +87,9 @@ public enum EventCode {
         this.id = id;
     }
 
-    /** The name under which the event history stores this code. It never changes, even if the constant is renamed. */
+    /**
+     * Returns the name under which the event log stores this code. It never changes, even if the constant is renamed.
+     */
     public String id() {
         return id;
     }

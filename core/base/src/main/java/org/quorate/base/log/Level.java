@@ -2,7 +2,7 @@ package org.quorate.base.log;
 
 import java.util.Locale;
 
-/** Syslog priorities plus trace, gravest first, with the words corosync prints (spec 50 §7.2). */
+/** The syslog priorities plus trace, most severe first, with the names that corosync prints (spec 50 §7.2). */
 public enum Level {
     EMERG,
     ALERT,
@@ -14,12 +14,12 @@ public enum Level {
     DEBUG,
     TRACE;
 
-    /** For example {@code "warning"}. */
+    /** Returns the name as it is printed, for example {@code "warning"}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether a sink that shows everything up to {@code threshold} shows this level. */
+    /** Returns whether a sink that shows everything up to {@code threshold} shows this level. */
     public boolean isShownAt(Level threshold) {
         return compareTo(threshold) <= 0;
     }

@@ -1,14 +1,14 @@
 package org.quorate.base.log;
 
 /**
- * Where a layer reports what happens to it. Lines have the original's exact text wherever it has one for the event; a line of
- * our own says what, where and what to do.
+ * Receives the log lines of a layer. Wherever corosync has a line for an event, the text is exactly corosync's. Lines
+ * that only Quorate has say what happened, where, and what to do.
  *
- * <p>A template without arguments is printed as it is; with arguments it is {@link java.util.Formatter} syntax. Unsigned
- * numbers must be passed as strings or widened: Java's {@code %d} is signed.
+ * <p>A template without arguments is printed as it is; with arguments it has {@link java.util.Formatter} syntax.
+ * Unsigned numbers must be passed as strings or widened, because Java's {@code %d} is signed.
  */
 public interface Log {
-    /** Whether anybody wants the line; guard work done only for logging on hot paths. */
+    /** Returns whether such a line would be logged. Use it on hot paths to skip work that is done only for logging. */
     boolean isEnabled(Subsystem subsystem, Level level);
 
     void log(Subsystem subsystem, Level level, String template, Object... arguments);
@@ -21,7 +21,7 @@ public interface Log {
         log(subsystem, level, template, arguments);
     }
 
-    /** A log nobody reads. */
+    /** A log that discards everything. */
     Log NONE = new Log() {
         @Override
         public boolean isEnabled(Subsystem subsystem, Level level) {
@@ -30,7 +30,7 @@ public interface Log {
 
         @Override
         public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
-            // nobody reads it
+            // The line is discarded.
         }
     };
 }

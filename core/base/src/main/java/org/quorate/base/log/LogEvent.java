@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One log line. The template and its arguments make the text for people; programs read only the {@code data}.
+ * One log line. The template and its arguments form the text for people; programs read only the {@code data}.
  *
- * @param nanos time of the input that caused it, on the node's monotonic clock
- * @param template {@link java.util.Formatter} syntax, without a line end
+ * @param nanos the time of the input that caused the line, on the node's monotonic clock
+ * @param template the text in {@link java.util.Formatter} syntax, without a trailing newline
  */
 public record LogEvent(
         long nanos, Subsystem subsystem, Level level, String template, List<Object> arguments, EventData data) {
@@ -15,7 +15,7 @@ public record LogEvent(
         arguments = List.copyOf(arguments);
     }
 
-    /** Makes a line without a code of its own. */
+    /** Creates a line without a code of its own. */
     public LogEvent(long nanos, Subsystem subsystem, Level level, String template, List<Object> arguments) {
         this(nanos, subsystem, level, template, arguments, EventData.MESSAGE);
     }
@@ -25,7 +25,7 @@ public record LogEvent(
         return new LogEvent(nanos, subsystem, level, text, List.of(), data);
     }
 
-    /** The text of the line without time, level and subsystem. */
+    /** Returns the text of the line without time, level and subsystem. */
     public String text() {
         return arguments.isEmpty() ? template : String.format(Locale.ROOT, template, arguments.toArray());
     }

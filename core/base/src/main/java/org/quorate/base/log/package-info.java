@@ -1,4 +1,4 @@
-/** Log lines as data: a core emits events, sinks render them. */
+/** Represents log lines as data: the protocol code emits events, and sinks render them. */
 @NullMarked
 package org.quorate.base.log;
 

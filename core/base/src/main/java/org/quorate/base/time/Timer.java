@@ -1,15 +1,15 @@
 package org.quorate.base.time;
 
-/** One re-armable one-shot timer of a node, made by {@link Timers#create}. */
+/** A one-shot timer that can be rearmed. It is created by {@link Timers#create}. */
 public interface Timer {
     /**
-     * Arms the timer to expire after the delay, replacing an earlier deadline.
+     * Arms the timer to expire after the delay, replacing any earlier deadline.
      *
-     * @param delayNanos 0 or more, in ns; 0 expires in the next input, never in this one
+     * @param delayNanos 0 or more, in ns; with 0 the timer expires in the next input, never in the current one
      */
     void start(long delayNanos);
 
-    /** Disarms; nothing happens when it is not armed. */
+    /** Disarms the timer. Does nothing if it is not armed. */
     void cancel();
 
     boolean isArmed();

@@ -3,11 +3,12 @@ package org.quorate.base.time;
 import java.util.Arrays;
 
 /**
- * The timers of one node: a binary heap ordered by deadline, then by the order of arming, so that equal deadlines expire in
- * the order they were asked for and a run is repeatable. Belongs to the node's thread.
+ * Holds the timers of one node in a binary heap. The heap is ordered by deadline and then by the order of arming, so
+ * that timers with equal deadlines expire in a fixed order and a run is reproducible. Only the node's thread may use
+ * it.
  */
 public final class TimerQueue implements Timers {
-    /** {@link #nextDeadlineNanos()} when nothing is armed. */
+    /** The result of {@link #nextDeadlineNanos()} when no timer is armed. */
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final int NOT_QUEUED = -1;
@@ -16,7 +17,10 @@ public final class TimerQueue implements Timers {
     private int size;
     private long nowNanos;
     private long armings;
-    /** Timers from this arming on were armed in the present input. */
+    /**
+     * The arming counter at the start of the current input. Timers with this or a higher count were armed during that
+     * input.
+     */
     private long armedBefore;
 
     @Override
@@ -25,9 +29,10 @@ public final class TimerQueue implements Timers {
     }
 
     /**
-     * Begins an input and moves the clock. An earlier time than before is ignored: time never goes back inside a node.
+     * Begins an input and advances the clock. A time earlier than the previous one is ignored, so time never goes
+     * backwards inside a node.
      *
-     * @param nanos monotonic time in ns
+     * @param nanos the monotonic time, in ns
      */
     public void setNow(long nanos) {
         if (nanos > nowNanos) {
@@ -41,16 +46,16 @@ public final class TimerQueue implements Timers {
         return new QueuedTimer(name, onExpiry);
     }
 
-    /** When the next timer is due, in ns on the node's clock; {@link #NEVER} if none is armed. */
+    /** Returns when the next timer is due, in ns on the node's clock, or {@link #NEVER} if none is armed. */
     public long nextDeadlineNanos() {
         return size == 0 ? NEVER : heap[0].deadlineNanos;
     }
 
     /**
-     * Expires the earliest timer if it is due and was armed in an earlier input: a timer that arms itself anew without a delay
-     * cannot keep the node from its other inputs.
+     * Fires the earliest timer if it is due and was armed in an earlier input. The second condition keeps a timer that
+     * rearms itself without a delay from starving the node's other inputs.
      *
-     * @return whether one expired
+     * @return whether a timer fired
      */
     public boolean expireNext() {
         if (size == 0 || heap[0].deadlineNanos > nowNanos || heap[0].arming >= armedBefore) {

@@ -1,18 +1,20 @@
 package org.quorate.base.time;
 
 /**
- * What a layer of a node sees of time: the instant of the input being processed, and timers. Time does not move while an
- * input is processed, so a run depends on nothing but its inputs.
+ * Gives a layer of a node the time of the current input, and creates timers. Time does not advance while an input is
+ * processed, so a run depends only on its inputs.
  */
 public interface Timers {
-    /** Monotonic time of the input being processed, in ns; the origin is arbitrary, but never negative. */
+    /**
+     * Returns the monotonic time of the current input, in ns. The origin is arbitrary, but the value is never negative.
+     */
     long nowNanos();
 
     /**
-     * A timer, not yet armed. Each timer is made once and re-armed for life, so arming allocates nothing.
+     * Creates a timer that is not armed yet. A timer is created once and then reused, so arming it allocates nothing.
      *
-     * @param name for traces, for example {@code "token loss"}
-     * @param onExpiry runs as an input of its own: never inside another handler
+     * @param name the name in traces, for example {@code "token loss"}
+     * @param onExpiry runs as a separate input, never inside another handler
      */
     Timer create(String name, Runnable onExpiry);
 }

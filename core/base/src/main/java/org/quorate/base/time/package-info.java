@@ -1,4 +1,4 @@
-/** Virtual time: a node reads the time of the input it is processing and arms timers against it. */
+/** Provides virtual time: a node reads the time of the input that it is processing, and arms timers relative to it. */
 @NullMarked
 package org.quorate.base.time;
 

@@ -28,12 +28,12 @@ public enum Endian {
         return MethodHandles.byteArrayViewVarHandle(array, order);
     }
 
-    /** Unsigned 8 bit; the same in both orders, here for symmetry. */
+    /** Reads an unsigned byte. The byte order does not matter; the method exists for symmetry. */
     public static int getU8(byte[] buffer, int offset) {
         return buffer[offset] & 0xFF;
     }
 
-    /** Unsigned 16 bit, 0..65535. */
+    /** Reads an unsigned 16-bit number, 0..65535. */
     public int getU16(byte[] buffer, int offset) {
         short value = (short) LE_SHORT.get(buffer, offset);
         return (swap ? Short.reverseBytes(value) : value) & 0xFFFF;

@@ -6,21 +6,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts long messages of a group together for one receiver (spec 30 §3.7, spec 40 §15.5): one at a time for each sending process, whose fragments
- * may come between those of others. Memory grows with what really comes, whatever length a sender announces. Belongs to one thread.
+ * Reassembles fragmented CPG messages for one receiver (spec 30 §3.7, spec 40 §15.5). Each sending process has at most
+ * one incomplete message, and the fragments of different senders may be interleaved. Memory use grows with the bytes
+ * actually received, whatever length a sender announces. This class is not thread-safe.
  */
 public final class FragmentAssembly {
-    /** Type of the fragment that begins a message. */
+    /** The type of the first fragment of a message. */
     public static final int FIRST = 1;
-    /** Type of a fragment between the first and the last. */
+    /** The type of a fragment between the first and the last. */
     public static final int CONTINUED = 2;
-    /** Type of the fragment that ends a message. */
+    /** The type of the last fragment of a message. */
     public static final int LAST = 3;
 
-    /** What a begun message costs beside its bytes, so that empty ones are bounded, too. */
+    /**
+     * The bytes charged for an incomplete message on top of its content, so that the number of empty ones is bounded
+     * too.
+     */
     private static final int OVERHEAD_BYTES = 128;
 
-    /** The memory that assemblies of one thread have together. While a message grows it takes up to twice its length. */
+    /**
+     * The memory limit that all reassemblers of one thread share. While a message grows, it takes up to twice its
+     * length.
+     */
     public static final class Budget {
         private final long limitBytes;
         private long usedBytes;
@@ -30,12 +37,15 @@ public final class FragmentAssembly {
         }
     }
 
-    /** A fragment does not fit the budget. Unless it is added again the receiver has missed a message, and must not go on. */
+    /**
+     * Signals that a fragment exceeds the budget. Unless the fragment is added again, the receiver has missed a message
+     * and must not continue.
+     */
     public static final class FullException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private FullException(Budget budget) {
-            super("long messages that are not complete yet need more than " + (budget.limitBytes >> 20) + " MiB");
+            super("partially received large messages need more than " + (budget.limitBytes >> 20) + " MiB");
         }
     }
 
@@ -60,10 +70,11 @@ public final class FragmentAssembly {
     }
 
     /**
-     * Takes one fragment. A message without its beginning, or of another length than announced, is left out.
+     * Adds one fragment. A message is discarded if its first fragment is missing or its length differs from the
+     * announced one.
      *
-     * @param totalLength of the whole message in bytes
-     * @return the whole message if this was its last fragment, else {@code null}
+     * @param totalLength the length of the whole message, in bytes
+     * @return the whole message if this was its last fragment, otherwise {@code null}
      */
     public byte @Nullable [] add(int nodeId, int pid, int totalLength, int type, byte[] buffer, int offset, int length)
             throws FullException {
@@ -98,7 +109,7 @@ public final class FragmentAssembly {
         }
     }
 
-    /** Drops what a process had begun: it has left the group. */
+    /** Discards the incomplete message of a process that has left the group. */
     public void forget(int nodeId, int pid) {
         Begun message = begun.remove(new Sender(nodeId, pid));
         if (message != null) {
@@ -106,13 +117,13 @@ public final class FragmentAssembly {
         }
     }
 
-    /** Drops everything: the receiver has left the group. */
+    /** Discards all incomplete messages, because the receiver has left the group. */
     public void clear() {
         begun.clear();
         giveBack(heldBytes);
     }
 
-    /** Its part of the budget. */
+    /** Returns how many bytes of the budget this reassembler uses. */
     public long heldBytes() {
         return heldBytes;
     }

@@ -12,9 +12,10 @@ import java.nio.charset.CharsetEncoder;
 import java.nio.charset.CoderResult;
 
 /**
- * Texts that are UTF-8 by convention and bytes in truth, as names of files: a byte that belongs to no character of UTF-8 becomes one
- * of the lone surrogates U+DC80 to U+DCFF, and that the byte again. So every name goes through a string and back unharmed; it is what
- * Python does by the same name.
+ * Converts between strings and bytes that are UTF-8 only by convention, such as file names. A byte that is not part of
+ * a valid UTF-8 sequence is decoded to one of the lone surrogates U+DC80 to U+DCFF, which is encoded to the same byte
+ * again. Every name therefore survives the round trip through a string. Python's error handler of the same name does
+ * the same.
  */
 public final class SurrogateEscape {
     private static final char FIRST = '\uDC80';
@@ -34,7 +35,8 @@ public final class SurrogateEscape {
         CharBuffer out = CharBuffer.allocate(bytes.length);
         while (in.hasRemaining()) {
             CoderResult result = characters.decode(in, out, true);
-            // a character that is cut off is reported with all its bytes, and the next may begin among them
+            // A truncated sequence is reported with all its bytes. Only one is consumed, because the next character may
+            // begin among them.
             if (result.isError()) {
                 out.put((char) (BYTE_TO_CHAR + Byte.toUnsignedInt(in.get())));
             }
@@ -47,7 +49,7 @@ public final class SurrogateEscape {
         return hasEscapes(text) ? encodeEach(text) : text.getBytes(UTF_8);
     }
 
-    /** Whether there is a byte in it that is no UTF-8. */
+    /** Returns whether the text contains an escaped byte, that is, one that was not valid UTF-8. */
     public static boolean hasEscapes(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (isEscape(text, i)) {
@@ -76,7 +78,10 @@ public final class SurrogateEscape {
         return bytes.toByteArray();
     }
 
-    /** The same inside of a JSON document, where a byte that is no UTF-8 may not stand as it is: the surrogate's number stands for it. */
+    /**
+     * Replaces each escaped byte in a JSON document with the JSON escape sequence of its surrogate, because JSON must
+     * be valid UTF-8.
+     */
     public static String inJson(String document) {
         if (!hasEscapes(document)) {
             return document;
@@ -92,7 +97,7 @@ public final class SurrogateEscape {
         return text.toString();
     }
 
-    /** For {@link PrintStream}: what is printed comes out in the bytes it has. It reads as UTF-8. */
+    /** A charset for {@link PrintStream} that writes escaped bytes as the original bytes. It decodes as plain UTF-8. */
     public static final Charset CHARSET = new Charset("x-quorate-surrogateescape", null) {
         @Override
         public boolean contains(Charset other) {
@@ -110,7 +115,7 @@ public final class SurrogateEscape {
         }
     };
 
-    /** UTF-8's, which stops at a lone surrogate; that is put there by hand. */
+    /** Wraps the UTF-8 encoder, which stops at a lone surrogate, and writes the escaped byte in its place. */
     private static final class Encoder extends CharsetEncoder {
         private final CharsetEncoder characters = UTF_8.newEncoder();
 

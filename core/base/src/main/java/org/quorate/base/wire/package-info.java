@@ -1,4 +1,4 @@
-/** How integers are laid out in packets: little, big and sender's byte order over byte arrays. */
+/** Reads and writes the integers of packets in byte arrays, in little-endian, big-endian or the sender's byte order. */
 @NullMarked
 package org.quorate.base.wire;
 

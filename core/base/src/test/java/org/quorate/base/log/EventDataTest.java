@@ -38,7 +38,7 @@ class EventDataTest {
         assertThat(EventData.decode(encoded)).isEmpty();
     }
 
-    /** Histories on disk contain these ids, so the list may only grow. */
+    /** Event logs on disk contain these ids, so the list may only grow. */
     @Test
     void storedIdsNeverChange() {
         assertThat(Stream.of(EventCode.values()).map(EventCode::id))

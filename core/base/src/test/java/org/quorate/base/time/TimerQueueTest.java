@@ -44,7 +44,7 @@ class TimerQueueTest {
         assertThat(expired).isEmpty();
     }
 
-    /** As what it does may ask for the next input without end, others have their turn in between. */
+    /** A timer may rearm itself forever, so other inputs must get a chance to run in between. */
     @Test
     void whatIsArmedInAnInputExpiresInALaterOne() {
         TimerQueue queue = new TimerQueue();

@@ -24,15 +24,15 @@ class SurrogateEscapeTest {
         return out.toByteArray();
     }
 
-    /** Values that Python's {@code os.fsdecode} gives. */
+    /** The expected values are those of Python's {@code os.fsdecode}. */
     @ParameterizedTest
     @CsvSource({
         "Pl\u00e4ne.txt, Pl\udce4ne.txt",
         "\u00e4\u00e4, \udce4\udce4",
-        // the beginning of a character of three bytes, cut off by a letter
+        // A three-byte sequence is cut short by a letter.
         "\u00e4\u00b8x, \udce4\udcb8x",
         "x\u00e4\u00b8, x\udce4\udcb8",
-        // a surrogate as three bytes is no UTF-8
+        // A surrogate encoded as three bytes is not valid UTF-8.
         "\u00ed\u00b2\u0080, \udced\udcb2\udc80",
         "\u00c3\u00a4\u00e4, \u00e4\udce4",
     })
