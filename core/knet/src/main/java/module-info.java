@@ -1,5 +1,5 @@
-/** kronosnet: encrypted redundant links between hosts over datagrams (spec 10). */
-@SuppressWarnings("module") // what reads recorded packets is compiled later
+/** Implements kronosnet: encrypted, redundant links between hosts over datagrams (spec 10). */
+@SuppressWarnings("module") // The modules that read recorded packets are compiled after this one.
 module org.quorate.knet {
     requires transitive org.quorate.base;
     requires transitive org.quorate.config;

@@ -1,32 +1,38 @@
 package org.quorate.knet;
 
-/** What the replay of a recording of layout 3 has against one host. Any authenticated packet of the host speaks for it. */
+/**
+ * Holds the evidence that one host has failed, for replaying recordings of layout 3. Any authenticated packet from the
+ * host counts as a sign of life.
+ */
 final class Absence {
-    /** Nothing has come since a ping was sent. */
+    /** Whether nothing has been received since a ping was sent. */
     boolean isUnanswered;
 
-    /** When that ping was sent. */
+    /** The time at which that ping was sent. */
     long askedNanos;
 
-    /** How long it has been so while this node was running. */
+    /** How long the ping has been unanswered, counting only the time in which this node was running. */
     long silentNanos;
 
-    /** Its machine has refused a packet. This and the next four fields serve {@link ReplayedIcmpEviction} only. */
+    /**
+     * Whether the host's machine has refused a packet. Only {@link ReplayedIcmpEviction} uses this field and the next
+     * four.
+     */
     boolean isSuspected;
 
-    /** One bit for each link that was up then, and has not refused since. */
+    /** A bit mask of the links that were up at the first refusal and have not refused a packet since. */
     int doubtfulLinks;
 
-    /** Something has come since the last round of asking. */
+    /** Whether anything has been received since the last round of pings. */
     boolean isHeard;
 
-    /** How often it was asked since. */
+    /** The number of rounds of pings since the first refusal. */
     int rounds;
 
-    /** When it was asked the last of these times. */
+    /** The time of the last of these rounds. */
     long roundNanos;
 
-    /** The layer above was told, and nothing has come since. */
+    /** Whether the failure was reported to the layer above and nothing has been received since. */
     boolean isTold;
 
     void onAsked(long nowNanos) {

@@ -8,7 +8,10 @@ import org.quorate.knet.packet.PingPacket;
 import org.quorate.knet.packet.PmtudPacket;
 import org.quorate.knet.packet.Protocol;
 
-/** Sends the packets that keep links alive. They are protected with the configuration in use, whatever the peer used. */
+/**
+ * Sends pings, pongs and path MTU probes. They are encrypted with the active crypto configuration, whichever one the
+ * peer used.
+ */
 final class ControlSender {
     private static final int MARGIN = 16;
 
@@ -27,12 +30,12 @@ final class ControlSender {
         this.statistics = statistics;
     }
 
-    /** Whether pings ask for a lease also from hosts that are not known to grant any. */
+    /** Sets whether pings also request a lease from hosts that are not known to grant any. */
     void setAsksForLeases(boolean asks) {
         asksForLeases = asks;
     }
 
-    /** Returns the bytes put on the wire. */
+    /** Sends a ping and returns its size on the wire, in bytes. */
     int ping(Link link, long nowNanos, int seq, boolean timed) {
         PingPacket.encode(clear, MARGIN, localNodeId, link.id, nowNanos, seq, timed);
         if (link.host.lease.isGrantor) {
@@ -55,7 +58,10 @@ final class ControlSender {
         int _ = send(link, PingPacket.BYTES, link.statistics.pong);
     }
 
-    /** Sends a probe of {@code clearLength} bytes before protection, for an IP packet of {@code size} bytes. */
+    /**
+     * Sends a probe that has {@code clearLength} bytes before encryption and results in an IP packet of {@code size}
+     * bytes.
+     */
     void probe(Link link, int clearLength, int size) {
         if (clear.length < clearLength + 2 * MARGIN) {
             clear = new byte[Protocol.MAX_PACKET + 2 * MARGIN];
@@ -65,7 +71,7 @@ final class ControlSender {
         int _ = send(link, clearLength, link.statistics.pmtu);
     }
 
-    /** Answers a probe; not counted, like in the original. */
+    /** Answers a probe. As in kronosnet, the reply is not counted in the statistics. */
     void probeReply(Link link, byte[] probe, int offset) {
         PmtudPacket.encodeReply(clear, MARGIN, localNodeId, probe, offset);
         int _ = send(link, PmtudPacket.HEADER_BYTES, null);

@@ -1,8 +1,8 @@
 package org.quorate.knet;
 
-/** The network below knet. Calls only collect: the datagrams leave when the input that caused them has been handled. */
+/** Connects knet to the network. Calls only queue datagrams, which are sent once the current input has been handled. */
 public interface DatagramSender {
-    /** Instead of a host: the multicast group of a link that has one. */
+    /** The host id that stands for the multicast group of a link that has one. */
     int GROUP = 0;
 
     /**

@@ -4,9 +4,10 @@ import java.util.function.Predicate;
 import org.quorate.config.FailureDetection;
 
 /**
- * Decides whether a host has stopped hearing this node (docs/operating/failures.md#links). corosync would have taken the host's links down by
- * then. Here they stay up for longer, because pings are repeated, and because a young link has up to ten times the timeout. A node that cannot send
- * would go on receiving joins meanwhile, wait for a commit token in vain, and report its old quorum for a token timeout longer.
+ * Decides whether a host has stopped receiving this node's packets (docs/operating/failures.md#links). corosync would
+ * have taken the host's links down by then. Here they stay up for longer, because pings are repeated, and because a
+ * link that has just come up has up to ten times the timeout. Without this check, a node that cannot send would keep
+ * receiving joins, wait in vain for a commit token, and report its old quorum for one more token timeout.
  */
 final class Deafness {
     private Deafness() {}
@@ -22,7 +23,7 @@ final class Deafness {
         return arrival.inquiry.misses > 0 && holdsOnAllLinks(arrival.host, link -> isTimedOut(link, nowNanos));
     }
 
-    /** Returns whether the host has answered hardly any pings, on any link, since that time. */
+    /** Returns whether the host has answered hardly any pings, on any link, since the given time. */
     static boolean isLasting(Host host, long sinceNanos) {
         for (Link link : host.links) {
             if (link != null && link.enabled && !link.inquiry.balance.isUnsettledSince(sinceNanos)) {
@@ -33,8 +34,10 @@ final class Deafness {
     }
 
     /**
-     * Returns whether the link has had no pong for the ping timeout. That takes a miss, because a stalled node has asked nobody. More misses could
-     * take longer than the others' token timeout. corosync adds twice the mean latency, but repeated pings can raise that mean above corosync's.
+     * Returns whether the link has had no pong for the ping timeout. At least one missed pong is required, because a
+     * stalled node has sent no pings. Waiting for more misses could take longer than the other nodes' token timeout.
+     * corosync adds twice the mean latency; this method does not, because repeated pings can raise that mean above
+     * corosync's.
      */
     static boolean isTimedOut(Link link, long nowNanos) {
         return link.inquiry.misses > 0 && nowNanos - link.lastPongNanos >= link.pongTimeoutNanos;

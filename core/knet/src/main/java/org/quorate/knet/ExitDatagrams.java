@@ -11,12 +11,14 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PingPacket;
 
 /**
- * Packs the exit notice into datagrams ahead of time (docs/operating/failures.md#crashed). Nobody knows which sequence number the process will have
- * reached when it dies. So a ping with number 0 goes first, as after a restart, which empties the receiver's duplicate window (spec 10
- * §6.4). The window then drops the repeats of the notice.
+ * Packs the exit notice into datagrams ahead of time (docs/operating/failures.md#crashed). The sequence number that the
+ * process will have reached when it dies is unknown. A ping with number 0 is therefore sent first, as after a restart,
+ * which clears the receiver's duplicate window (spec 10 §6.4). The window then drops the repeats of the notice.
  */
 final class ExitDatagrams {
-    /** The number of the notice: as far as can be from those with which the next process begins. */
+    /**
+     * The sequence number of the notice. It is as far as possible from the numbers with which the next process starts.
+     */
     static final int SEQ = 0x8000;
 
     /** {@link PacketProtection#seal} may use this many bytes on both sides of a packet. */
@@ -32,7 +34,7 @@ final class ExitDatagrams {
         this.crypto = crypto;
     }
 
-    /** A ping and the message for every link of these hosts, whether it is up now or not. */
+    /** Returns a ping and the message for every link of these hosts, whether or not the link is currently up. */
     List<PreparedDatagram> prepare(int channel, byte[] message, int[] hostIds) {
         byte[] data = data(channel, message);
         Map<Integer, byte[]> pings = new HashMap<>();

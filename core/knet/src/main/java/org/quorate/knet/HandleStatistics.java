@@ -3,8 +3,8 @@ package org.quorate.knet;
 import org.quorate.config.cmap.CmapType;
 
 /**
- * Counters of the whole of knet (spec 10 §12.10). Durations are not measured: a node sees no clock that moves while it works,
- * so they keep their initial values.
+ * Holds the counters of knet as a whole (spec 10 §12.10). The durations are not measured and keep their initial values,
+ * because a node's clock does not advance while it handles an input.
  */
 final class HandleStatistics {
     long txUncompressedPackets;
@@ -19,7 +19,7 @@ final class HandleStatistics {
     long rxCryptPackets;
     private long minimumTime = -1;
 
-    /** After a clear the minimum is 0 and stays so, like the original's. */
+    /** Resets the counters. As in kronosnet, the minimum is 0 afterwards and stays 0. */
     void clear() {
         txUncompressedPackets = 0;
         txCompressedPackets = 0;

@@ -10,11 +10,11 @@ import org.quorate.base.time.Timers;
 import org.quorate.knet.packet.PingPacket;
 import org.quorate.knet.packet.Protocol;
 
-/** Pings, pongs, and what they say about a link: up, down, latency (spec 10 §8). */
+/** Sends the periodic pings, and derives the state and latency of each link from the pongs (spec 10 §8). */
 final class Heartbeat {
     private static final long NANOS_PER_MICRO = 1_000L;
 
-    /** The error of a port on which nobody listens. */
+    /** The error text for a port on which no process listens. */
     static final String REFUSED = "Connection refused";
 
     /** ICMP errors that take a link down at the next tick (spec 10 §11.2). */
@@ -27,7 +27,7 @@ final class Heartbeat {
             "Host is down",
             "Network is down");
 
-    /** Longer than a restart takes. */
+    /** How long a link may go unanswered before a warning is logged. This is longer than a restart takes. */
     private static final long SILENCE_NANOS = 30_000_000_000L;
 
     private final Timers timers;
@@ -56,7 +56,7 @@ final class Heartbeat {
         this.mtuDiscovery = mtuDiscovery;
     }
 
-    /** Every 200 ms. */
+    /** Runs every 200 ms. */
     void onTick() {
         ticks = (ticks + 1) % Protocol.TICKS_PER_BACKOFF_STEP;
         for (Host host : hosts.all()) {
@@ -95,7 +95,7 @@ final class Heartbeat {
         }
     }
 
-    /** Says once what may be the cause when a link gets no answer for long; one that is refused gets one. */
+    /** Logs the possible causes once if a link gets no answer for a long time. An ICMP refusal counts as an answer. */
     private void watchSilence(Link link, long now) {
         if (link.heardNanos < 0) {
             link.heardNanos = now;
@@ -107,8 +107,8 @@ final class Heartbeat {
         log.log(
                 Subsystem.KNET,
                 Level.WARNING,
-                "node %d (%s link %d): no answer for %d s: it is down or cut off, or a firewall drops UDP port %d; allow that in"
-                        + " both directions on both machines",
+                "node %d (%s link %d): no answer for %d s: the node is down or unreachable, or a firewall drops"
+                        + " UDP port %d; allow that port in both directions on both machines",
                 link.host.id,
                 link.peer,
                 link.id,
@@ -116,7 +116,10 @@ final class Heartbeat {
                 link.port);
     }
 
-    /** Announces every 8191st sequence number on all links, so that a window cannot fall a whole round behind (spec 10 §5). */
+    /**
+     * Announces every 8191st sequence number on all links, so that a receiver's window cannot fall a whole wraparound
+     * behind (spec 10 §5).
+     */
     void pingUntimed(int seq) {
         for (Host host : hosts.all()) {
             for (Link link : host.links) {
@@ -127,7 +130,7 @@ final class Heartbeat {
         }
     }
 
-    /** A pong came in; the checks keep the original's order (spec 10 §8.3). */
+    /** Handles a pong. The checks run in the same order as in kronosnet (spec 10 §8.3). */
     void onPong(Link link, PingPacket pong) {
         long now = timers.nowNanos();
         link.host.hasAnswered = true;
@@ -144,7 +147,7 @@ final class Heartbeat {
             inquiries.onLatePong(link);
             return;
         }
-        // further pings are sent when somebody is late, and would make every link look slow
+        // Extra pings are sent when a node is late, so measuring them would make every link look slow.
         if (!inquiries.isOn() || link.samples == 0 || pong.timestampNanos() <= link.lastPingNanos) {
             measure(link, roundTripNanos);
         }
@@ -184,7 +187,10 @@ final class Heartbeat {
         }
     }
 
-    /** The peer already sends data: it considers the link up, and we have had an answer on it, so waiting only loses packets. */
+    /**
+     * Brings a link up because the peer is already sending data on it. The peer considers the link up and has answered
+     * a ping on it, so waiting would only lose packets.
+     */
     void onEarlyData(Link link) {
         log.log(
                 Subsystem.KNET,
@@ -195,7 +201,7 @@ final class Heartbeat {
         comeUp(link);
     }
 
-    /** An ICMP error came back for a packet sent on this link. */
+    /** Handles an ICMP error for a packet that was sent on this link. */
     void onPeerError(Link link, String errnoText) {
         if (errnoText.equals(REFUSED)) {
             link.heardNanos = timers.nowNanos();
@@ -214,7 +220,7 @@ final class Heartbeat {
         selection.reselect(link.host);
     }
 
-    /** Ends what is known of the link; it is pinged again at the next tick. */
+    /** Takes the link down and resets its state. It is pinged again at the next tick. */
     void goDown(Link link) {
         boolean wasUp = link.connected;
         link.receivedPongs = 0;

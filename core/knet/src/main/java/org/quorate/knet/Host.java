@@ -7,7 +7,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.LinkParameters;
 import org.quorate.knet.receive.SenderState;
 
-/** One member, this node included, with its links and what was received from it. */
+/** A configured node, which may be the local one, with its links and its receive state. */
 final class Host {
     final int id;
     final boolean self;
@@ -16,16 +16,16 @@ final class Host {
     final Absence absence = new Absence();
     final Lease lease;
 
-    /** Links data is sent on now, set by {@link LinkSelection}. */
+    /** The links on which data is currently sent, as chosen by {@link LinkSelection}. */
     final Link[] active = new Link[LinkParameters.MAX_LINKS];
 
     int activeCount;
-    /** Position in {@link #active} of the next message in round robin mode. */
+    /** The index in {@link #active} of the link for the next message in round-robin mode. */
     int nextActive;
-    /** The last best link of passive mode, named in the log even when it is gone. */
+    /** The most recent best link in passive mode. The log names it even after it has gone down. */
     int bestLink;
 
-    /** Links were added, removed or given another priority, so that the best one must be chosen again. */
+    /** Whether links were added, removed or given another priority, so that the best one must be chosen again. */
     boolean linksChanged;
 
     /** Whether the host has answered a ping of this process. */
@@ -48,7 +48,7 @@ final class Host {
         return number < LinkParameters.MAX_LINKS ? links[number] : null;
     }
 
-    /** The first link whose peer has this address. */
+    /** Returns the first link whose peer has this address. */
     @Nullable
     Link linkFrom(IpAddress address) {
         for (Link link : links) {
@@ -59,7 +59,7 @@ final class Host {
         return null;
     }
 
-    /** One bit for each, by its number. */
+    /** Returns a bit mask of the links that are up, indexed by link number. */
     int linksUp() {
         int up = 0;
         for (Link link : links) {

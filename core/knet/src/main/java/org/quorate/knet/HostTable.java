@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 
-/** The configured hosts, ascending by node id. */
+/** Holds the configured hosts in ascending order of node id. */
 final class HostTable {
     private Host[] hosts = new Host[0];
 
@@ -31,7 +31,7 @@ final class HostTable {
         return null;
     }
 
-    /** The first host behind this node that can be reached; behind the last one comes the first. */
+    /** Returns the first reachable host after this node, wrapping around at the end of the table. */
     @Nullable
     Host nextReachable() {
         Host first = null;
@@ -59,7 +59,7 @@ final class HostTable {
         hosts = Arrays.stream(hosts).filter(other -> other != host).toArray(Host[]::new);
     }
 
-    /** The first link to another host that has this address at the other end. */
+    /** Returns the first link to another host whose remote address is the given one. */
     @Nullable
     Link linkFrom(IpAddress address) {
         for (Host host : hosts) {

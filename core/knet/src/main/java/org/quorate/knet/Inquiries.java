@@ -9,26 +9,38 @@ import org.quorate.base.time.Timers;
 import org.quorate.config.FailureDetection;
 
 /**
- * Pings beyond those of the heartbeat (docs/operating/failures.md). One that is not answered in time is sent again, so that a link is judged by its
- * silence and not by two lost pongs. A link that stays silent while another one of its host answers is bypassed, long before it is down.
- * Peers only ever see pings, and answer them as any.
+ * Sends pings in addition to those of the heartbeat (docs/operating/failures.md). A ping that is not answered in time
+ * is repeated, so that a link goes down only if it is really silent, and not because two pongs were lost. A link that
+ * stays silent while another link to the same host answers is bypassed long before it goes down. Peers see ordinary
+ * pings and answer them as usual.
  */
 final class Inquiries {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** An answer may take this long beyond two round trips: a process has to be woken on each side. */
+    /**
+     * The time that an answer may take on top of two round trips, because a process has to be woken up on each side.
+     */
     static final long STEP_NANOS = 25 * NANOS_PER_MS;
 
-    /** After so many misses a link is asked four times less often. */
+    /** The number of missed pongs after which a link is pinged four times less often. */
     private static final int QUICK_MISSES = 4;
 
-    /** A link is not silent before so many; a node that stood still itself has not asked, and so blames nobody. */
+    /**
+     * The number of missed pongs before a link counts as silent. A node that was stalled has sent no pings, so it
+     * blames no other node.
+     */
     static final int MISSES_OF_SILENCE = 6;
 
-    /** Not one: a process that was stopped answers on all its links, but on one after the other. */
+    /**
+     * The number of missed pongs before a link is bypassed. One is not enough: a process that was stopped answers on
+     * all its links, but not on all at once.
+     */
     private static final int MISSES_TO_BYPASS = 2;
 
-    /** Less than two pings of a heartbeat are ever apart. */
+    /**
+     * A peer whose pings arrive less than this apart is in fast link-up mode. Heartbeat pings are never this close
+     * together.
+     */
     private static final long HURRIED_NANOS = 100 * NANOS_PER_MS;
 
     private final Timers timers;
@@ -58,7 +70,10 @@ final class Inquiries {
         this.step = timers.create("unanswered pings", this::onStep);
     }
 
-    /** Without {@code fast_recovery}, pings that are asked for are sent, and nothing follows from them. */
+    /**
+     * Applies the settings. Without {@code fast_recovery}, requested pings are still sent, but missing answers are not
+     * followed up.
+     */
     void configure(FailureDetection next) {
         if (isOn() && !next.fastRecovery()) {
             for (Host host : hosts.all()) {
@@ -72,28 +87,30 @@ final class Inquiries {
         detection = next;
     }
 
-    /** @param source of the number of this node's last message, which every ping tells */
+    /** Sets the source of the sequence number of this node's last message, which every ping carries. */
     void connect(IntSupplier source) {
         lastSeq = source;
     }
 
     /**
-     * Returns the number for a timed ping. A 0 tells the host that this node has started, and that the numbers of its messages begin again (spec 10
-     * §6.4). The original sends 0 for several ping intervals, until its first link is up. A hurried link can be up before another host has got a
-     * single ping, and that host would drop up to 4096 messages as duplicates. So each host gets 0 until it answers; no message is sent to it before.
+     * Returns the sequence number for a timed ping. A 0 informs the host that this node has restarted and numbers its
+     * messages from the beginning (spec 10 §6.4). kronosnet sends 0 for several ping intervals, until its first link is
+     * up. In fast link-up mode, a link can be up before another host has received a single ping, and that host would
+     * drop up to 4096 messages as duplicates. Each host therefore gets 0 until it answers; no message is sent to it
+     * before that.
      */
     int announcedSeq(Host host) {
         return isOn() && !host.hasAnswered && !detection.isOfEarlierLayout() ? 0 : lastSeq.getAsInt();
     }
 
-    /** How long an answer on this link may take. */
+    /** Returns how long an answer on this link may take. */
     static long patienceNanos(Link link) {
         return STEP_NANOS + 2 * Math.max(0, link.inquiry.shortestNanos);
     }
 
-    // ---- asking
+    // ---- sending pings
 
-    /** Pings on every link of the host that is up, unless an answer is awaited there already. */
+    /** Pings every link of the host that is up, except those on which an answer is already outstanding. */
     void ask(Host host) {
         for (Link link : host.links) {
             if (link != null && link.isUp() && !link.loopback) {
@@ -114,8 +131,8 @@ final class Inquiries {
     }
 
     /**
-     * Of the heartbeat's pings and of lease renewals, too. They must not restart the wait for an earlier ping's answer: misses would be counted
-     * later, and a dead link would stay up for longer.
+     * Records any ping, including heartbeat pings and lease renewals. These must not restart the wait for the answer to
+     * an earlier ping: misses would be counted later, and a dead link would stay up for longer.
      */
     void onPingSent(Link link) {
         Inquiry inquiry = link.inquiry;
@@ -139,22 +156,26 @@ final class Inquiries {
     }
 
     /**
-     * Lets a link come up as fast as it answers. Not always: between corosync's nodes links take some intervals, and a ring stands still from
-     * when the first member meets a new node until the last one does.
+     * Puts a link into fast link-up mode, in which it comes up as quickly as it answers. This is not always done: links
+     * between corosync nodes take several ping intervals, and a ring stalls from the moment its first member sees a new
+     * node until the last one does.
      */
     void hurry(Link link) {
         link.inquiry.hurriesUntilNanos = timers.nowNanos() + link.pongTimeoutNanos;
     }
 
-    /** If it was the last one of a host that the ring still waits for, its return is not to wait for the heartbeat. */
+    /**
+     * Handles a link that went down. If it was the last link to a host that the ring still waits for, it is pinged
+     * rapidly, so that its recovery does not have to wait for the heartbeat.
+     */
     void onLinkLost(Link link) {
         if (isOn() && !link.host.reachable && !link.host.absence.isTold) {
             if (detection.isOfLayout3()) {
                 hurry(link);
             } else {
-                // An ICMP error takes a link down a pong timeout sooner than silence does. The pings must not end
-                // sooner for that, or
-                // a firewall that rejects would break a ring that outlasts one that drops.
+                // An ICMP error takes a link down one pong timeout earlier than silence does. The pings must not stop
+                // earlier because of that, or a firewall that rejects packets would break a ring that survives one that
+                // drops them.
                 link.inquiry.awaitedUntilNanos =
                         Math.max(timers.nowNanos(), link.lastPongNanos + link.pongTimeoutNanos) + link.pongTimeoutNanos;
             }
@@ -170,9 +191,12 @@ final class Inquiries {
                         || (now < link.inquiry.awaitedUntilNanos && above.isAwaited(link.host.id)));
     }
 
-    // ---- answers
+    // ---- handling answers
 
-    /** A peer that hurries is a Quorate node that has just started, or has just lost this one. */
+    /**
+     * Handles a ping. A peer in fast link-up mode is a Quorate node that has just started or has just lost this node,
+     * so this node enters that mode too.
+     */
     void onPing(Link link) {
         Inquiry inquiry = link.inquiry;
         boolean peerHurries = timers.nowNanos() - inquiry.peerAskedNanos < HURRIED_NANOS;
@@ -183,10 +207,10 @@ final class Inquiries {
         }
     }
 
-    /** A pong that came in time, when the heartbeat has seen it. */
+    /** Handles a pong that arrived in time, after the heartbeat has processed it. */
     void onPong(Link link, long roundTripNanos) {
         Inquiry inquiry = link.inquiry;
-        // it follows a path that has become longer, too, but not a moment's delay
+        // The minimum grows slowly, so that it follows a path that has become longer but ignores a brief delay.
         inquiry.shortestNanos = inquiry.shortestNanos < 0
                 ? roundTripNanos
                 : Math.min(roundTripNanos, inquiry.shortestNanos + inquiry.shortestNanos / 8 + NANOS_PER_MS / 10);
@@ -197,12 +221,14 @@ final class Inquiries {
         }
     }
 
-    /** A pong that took longer than the ping timeout. It still shows that the host hears this node. */
+    /**
+     * Handles a pong that took longer than the ping timeout. It still shows that the host receives this node's packets.
+     */
     void onLatePong(Link link) {
         boolean _ = countAnswer(link);
     }
 
-    /** Returns whether the link is to be asked again at once, to settle its balance. */
+    /** Counts a pong, and returns whether to ping the link again at once in order to settle its {@link PingBalance}. */
     private boolean countAnswer(Link link) {
         if (!isOn() || detection.isBeforeLayout5()) {
             link.inquiry.balance.settle();
@@ -219,12 +245,13 @@ final class Inquiries {
         if (link.connected || above.isAwaited(link.host.id)) {
             return !link.inquiry.balance.onPong() && link.connected;
         }
-        // A host that the ring does not count on starts afresh. Further pings would make it hurry its link.
+        // A host that the ring does not wait for starts with a clean balance. More pings would put its link into fast
+        // link-up mode.
         link.inquiry.balance.settle();
         return false;
     }
 
-    /** Whether a link without pongs has been asked often enough to be called silent. */
+    /** Returns whether a link without pongs has been pinged often enough to count as silent. */
     boolean isSilent(Link link) {
         return !isOn() || !link.connected || link.inquiry.misses >= MISSES_OF_SILENCE;
     }
@@ -239,12 +266,12 @@ final class Inquiries {
         return ReplayedDeafness.dropsJoins(host, detection, timers.nowNanos());
     }
 
-    /** Whether pings are sent whose answers say more of a stall than of the link's latency. */
+    /** Returns whether extra pings are sent. Their round trips reflect stalls more than the latency of the link. */
     boolean isOn() {
         return detection.fastRecovery();
     }
 
-    /** The link has answered, or is down. */
+    /** Stops probing a link that has answered or is down. */
     void close(Link link) {
         Inquiry inquiry = link.inquiry;
         if (!inquiry.isOpen) {
@@ -259,7 +286,7 @@ final class Inquiries {
         }
     }
 
-    // ---- no answers
+    // ---- handling missing answers
 
     private void onStep() {
         for (Host host : hosts.all()) {
@@ -269,7 +296,7 @@ final class Inquiries {
                 }
             }
         }
-        // counted anew, for a link may have been taken away
+        // The open probes are counted again, because a link may have been removed.
         open = 0;
         for (Host host : hosts.all()) {
             for (Link link : host.links) {
@@ -283,7 +310,7 @@ final class Inquiries {
 
     private boolean isOverdue(Link link) {
         long waited = timers.nowNanos() - link.inquiry.waitingSinceNanos;
-        // to the nearest step
+        // The time is rounded to the nearest step.
         return waited + STEP_NANOS / 2
                 >= patienceNanos(link) + (link.inquiry.misses < QUICK_MISSES ? 0 : 3 * STEP_NANOS);
     }

@@ -1,40 +1,52 @@
 package org.quorate.knet;
 
-/** What {@link Inquiries} knows of one link: the ping whose answer it waits for, and how the link has answered so far. */
+/** Holds the state of {@link Inquiries} for one link: the outstanding ping, and how the link has answered so far. */
 final class Inquiry {
     final PingBalance balance = new PingBalance();
     final ReplayedPingBalance replayedBalance = new ReplayedPingBalance();
 
-    /** A ping has had no answer yet. */
+    /** Whether a ping is still unanswered. */
     boolean isOpen;
 
-    /** When the first of the unanswered pings was sent. */
+    /** The time at which the first unanswered ping was sent. */
     long openedNanos;
 
-    /** When the last ping was sent, answered or not; long ago before the first, half the range so that differences do not wrap. */
+    /**
+     * The time of the last ping, answered or not. It starts far in the past, but at only half the range, so that
+     * differences do not overflow.
+     */
     long askedNanos = Long.MIN_VALUE / 2;
 
-    /** When the ping was sent whose missing answer will be the next miss. */
+    /** The time of the ping that will count as the next miss if it stays unanswered. */
     long waitingSinceNanos;
 
-    /** Pings in a row whose answer was waited for in vain. */
+    /** The number of consecutive pings that were not answered in time. */
     int misses;
 
-    /** Those of them during which the host had answered on another link. */
+    /** The number of those misses during which the host answered on another link. */
     int missesBesideAnswers;
 
-    /** The shortest recent round trip: unlike the average, it says nothing of how busy the machines were. Negative before the first. */
+    /**
+     * The shortest recent round trip, or a negative value before the first. Unlike the average, it does not depend on
+     * the load of the machines.
+     */
     long shortestNanos = -1;
 
-    /** Until then a link that is down is asked again after each answer, not at the next interval. */
+    /**
+     * The end of fast link-up mode, in which a link that is down is pinged again after each answer instead of at the
+     * next interval.
+     */
     long hurriesUntilNanos;
 
-    /** Until then the same holds for the last link that a host has lost, as long as the ring waits for that host. */
+    /**
+     * The end of fast link-up mode for the last link that a host has lost. It applies only while the ring waits for
+     * that host.
+     */
     long awaitedUntilNanos;
 
-    /** When the peer's last ping came. */
+    /** The time at which the peer's last ping arrived. */
     long peerAskedNanos = Long.MIN_VALUE / 2;
 
-    /** Data takes another link, if there is one. */
+    /** Whether data is sent on another link, if there is one. */
     boolean isBypassed;
 }

@@ -20,10 +20,11 @@ import org.quorate.knet.crypto.PacketProtection;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * kronosnet: encrypted, redundant links to all other members, and messages over them (spec 10). Puts together the parts and
- * keeps hosts and links what the configuration says; every input ends with telling the listener what it changed.
+ * Implements kronosnet: encrypted, redundant links to all other members, and the messages over them (spec 10). This
+ * class wires the parts together and keeps hosts and links in line with the configuration. At the end of each input it
+ * reports the changes to the listener.
  *
- * <p>Belongs to the node's thread. Messages a listener sends from within a call are fine.
+ * <p>Only the node's thread may use it. A listener may send messages from within a callback.
  */
 public final class Knet {
     private static final String DEFAULT_COMPRESSION = "none";
@@ -54,19 +55,22 @@ public final class Knet {
     private boolean started;
 
     /**
-     * Whether EPERM means that a packet was too big, as it does for kronosnet. Otherwise it is a lost packet: a firewall that blocks the port
-     * for a moment refuses probes of every size at once, and the search for the path MTU would end with a link that cannot be used.
+     * Whether EPERM means that a packet was too big, as it does in kronosnet. Otherwise it counts as a lost packet: a
+     * firewall that briefly blocks the port refuses probes of every size at once, and path MTU discovery would then
+     * mark the link as unusable.
      */
     private boolean firewallLimitsMtu;
 
     private long nextProbeNanos;
 
     /**
+     * Creates an instance with real encryption and compression.
+     *
      * @param localNodeId 1..65535
      * @param timers the node's clock and timers
-     * @param random source of the salts
-     * @param below where datagrams go
-     * @param above where messages and link states go
+     * @param random the source of the salts
+     * @param below sends the datagrams
+     * @param above receives messages and link state changes
      */
     public Knet(
             int localNodeId, Timers timers, Log log, RandomSource random, DatagramSender below, KnetListener above) {
@@ -74,7 +78,7 @@ public final class Knet {
     }
 
     /**
-     * As the other, with packets protected and compressed by what the factories make.
+     * Creates an instance that takes its encryption and compression from the given factories.
      *
      * @param localNodeId 1..65535
      */
@@ -126,7 +130,10 @@ public final class Knet {
                 statistics);
     }
 
-    /** Takes over what concerns no host, before the first {@link #configure}. Crypto changes later by {@link #loadCrypto}. */
+    /**
+     * Applies the settings that do not depend on hosts. It must be called before the first {@link #configure}. Later
+     * crypto changes go through {@link #loadCrypto}.
+     */
     public void initialise(KnetParameters first) {
         takeOver(first);
         crypto.initialise(first.crypto());
@@ -134,16 +141,16 @@ public final class Knet {
     }
 
     /**
-     * Makes hosts, links and settings what the configuration says, at the start and after each change. Links whose addresses
-     * and port stay the same keep their state.
+     * Brings hosts, links and settings in line with the configuration, at startup and after each change. Links whose
+     * addresses and port stay the same keep their state.
      *
-     * @param members all nodes, this one included
+     * @param members all nodes, including this one
      */
     public void configure(KnetParameters next, List<Member> members) {
         if (parameters == null) {
             throw new IllegalStateException("knet is configured before it is initialised");
         }
-        // the first time nothing changes, unless there was a reload since
+        // The first call finds the settings already applied, unless there was a reload after initialisation.
         if (configured || !next.equals(parameters)) {
             takeOver(next);
         }
@@ -184,7 +191,7 @@ public final class Knet {
         topology.tellAbove();
     }
 
-    /** Stops everything; nothing announces it to the peers (spec 10 §12.11). */
+    /** Stops all activity without notifying the peers (spec 10 §12.11). */
     public void stop() {
         if (!started) {
             return;
@@ -196,10 +203,10 @@ public final class Knet {
     }
 
     /**
-     * One datagram from the network, at most 65535 bytes. Returns normally whatever it contains.
+     * Handles one datagram from the network, of at most 65535 bytes. No content makes it throw.
      *
-     * @param link number of the link whose socket it arrived at
-     * @param buffer valid only during the call; not changed
+     * @param link the number of the link whose socket received the datagram
+     * @param buffer valid only during the call; not modified
      */
     public void onDatagram(int link, IpAddress source, int sourcePort, byte[] buffer, int offset, int length) {
         if (!started) {
@@ -210,18 +217,18 @@ public final class Knet {
     }
 
     /**
-     * The kernel refused a datagram sent earlier.
+     * Handles the kernel's refusal of a datagram that was sent earlier.
      *
-     * @param kernelMtu largest IP packet in bytes the kernel takes for this destination, from the socket's error queue; 0 if
-     *     unknown
-     * @param lost messages that did not leave; 0 if the kernel only told more about an earlier one
+     * @param kernelMtu the largest IP packet that the kernel accepts for this destination, in bytes, from the socket's
+     *     error queue; 0 if unknown
+     * @param lost the number of messages that were not sent; 0 if the kernel only added details about an earlier error
      */
     public void onSendError(int link, int hostId, SendError kind, int kernelMtu, int lost) {
         Link failed = find(link, hostId);
         if (failed == null || !started) {
             return;
         }
-        // a probe that is too big is no error but an answer
+        // A probe that is too big is a result of the discovery, not an error.
         if (kind != SendError.MESSAGE_TOO_BIG || !mtuDiscovery.isProbing(failed)) {
             failed.statistics.data.txErrors += lost;
         }
@@ -232,10 +239,10 @@ public final class Knet {
     }
 
     /**
-     * An ICMP error about a datagram sent earlier (spec 10 §11.2).
+     * Handles an ICMP error for a datagram that was sent earlier (spec 10 §11.2).
      *
-     * @param destination where that datagram went
-     * @param offender who says so: the destination or a router
+     * @param destination the address to which that datagram was sent
+     * @param offender the sender of the ICMP error: the destination or a router
      * @param errnoText for example {@code Connection refused}
      */
     public void onPeerError(int link, IpAddress destination, IpAddress offender, String errnoText) {
@@ -263,42 +270,48 @@ public final class Knet {
     }
 
     /**
-     * Sends a message to all hosts that can be reached, not to this node itself. With nobody reachable it is dropped.
+     * Sends a message to all reachable hosts except this node. The message is dropped if no host is reachable.
      *
      * @param channel 0..31
-     * @param length 1..65536 bytes, copied
+     * @param length 1..65536 bytes, which are copied
      */
     public void broadcast(int channel, byte[] buffer, int offset, int length) {
         transmitter.broadcast(channel, buffer, offset, length);
     }
 
     /**
-     * Sends a message to one host; dropped if it cannot be reached or is this node.
+     * Sends a message to one host. The message is dropped if the host is unreachable or is this node.
      *
      * @param channel 0..31
-     * @param length 1..65536 bytes, copied
+     * @param length 1..65536 bytes, which are copied
      */
     public void unicast(int channel, int nodeId, byte[] buffer, int offset, int length) {
         transmitter.unicast(channel, nodeId, buffer, offset, length, false);
     }
 
-    /** Sends the message of the last {@link #unicast} again, under its number: a host that has it already drops it. */
+    /**
+     * Resends the message of the last {@link #unicast} with the same sequence number, so that a host that already has
+     * it drops it.
+     */
     public void repeatUnicast(int channel, int nodeId, byte[] buffer, int offset, int length) {
         transmitter.unicast(channel, nodeId, buffer, offset, length, true);
     }
 
     /**
-     * The datagrams that bring these hosts a message after this process has exited, in the order in which to send them. They are valid
-     * until the links or the key for sending change. Nothing is sent now.
+     * Returns the datagrams that deliver a message to these hosts after this process has exited, in the order in which
+     * to send them. They are valid until the links or the sending key change. This method sends nothing.
      *
      * @param channel 0..31
-     * @param message at most 400 bytes, so that it fits one datagram on every path
+     * @param message at most 400 bytes, so that it fits into one datagram on every path
      */
     public List<PreparedDatagram> prepareExitMessage(int channel, byte[] message, int[] hostIds) {
         return exitDatagrams.prepare(channel, message, hostIds);
     }
 
-    /** Something is missing: finds out now whether a link or a host has fallen silent. Does so ten times a second at most. */
+    /**
+     * Checks right away whether a link or a host has become unresponsive. It is called when an expected message is
+     * missing, and acts at most ten times a second.
+     */
     public void probe() {
         if (timers.nowNanos() < nextProbeNanos) {
             return;
@@ -311,42 +324,48 @@ public final class Knet {
         }
     }
 
-    /** The leases of {@code totem.silence_timeout}. */
+    /** Returns the leases that implement {@code totem.silence_timeout}. */
     public Leases leases() {
         return leases;
     }
 
-    /** Whether data can be sent to the host; always for this node. */
+    /** Returns whether data can be sent to the host. This is always true for the local node. */
     public boolean isReachable(int nodeId) {
         Host host = hosts.find(nodeId);
         return host != null && host.reachable;
     }
 
     /**
-     * Returns whether the node has answered at most one ping in six, on each link, since that time of the timers. Returns false without
-     * {@code fast_recovery}, and for a node that is not configured.
+     * Returns whether the node has answered at most one ping in six, on each link, since the given time on the node's
+     * clock. Returns false without {@code fast_recovery}, and for a node that is not configured.
      */
     public boolean isDeafSince(int nodeId, long sinceNanos) {
         Host host = hosts.find(nodeId);
         return host != null && inquiries.isOn() && Deafness.isLasting(host, sinceNanos);
     }
 
-    /** User bytes that fit one datagram on every connected link. */
+    /** Returns the number of payload bytes that fit into one datagram on every connected link. */
     public int dataMtu() {
         return mtuDiscovery.dataMtu();
     }
 
-    /** Whether the settings or the key differ from those loaded last, so that a change must be made (spec 10 §4.9). */
+    /**
+     * Returns whether the crypto settings or the key differ from those loaded last, so that a reconfiguration is needed
+     * (spec 10 §4.9).
+     */
     public boolean isCryptoChange(CryptoParameters next) {
         return crypto.differs(next);
     }
 
-    /** First step of a change of crypto: packets of the new configuration are accepted, the old is still used to send. */
+    /**
+     * Performs the first step of a crypto change: packets with the new configuration are accepted, but the old one is
+     * still used for sending.
+     */
     public void loadCrypto(CryptoParameters next) {
         crypto.load(next);
     }
 
-    /** Second step, when all nodes have loaded it: send with the new configuration. */
+    /** Performs the second step, once all nodes have loaded the new configuration: it is now used for sending. */
     public void activateCrypto() {
         logPhase(1);
         crypto.activate();
@@ -355,7 +374,7 @@ public final class Knet {
         topology.tellAbove();
     }
 
-    /** Last step, when all nodes send with it: forget the old configuration. */
+    /** Performs the last step, once all nodes send with the new configuration: the old one is discarded. */
     public void cleanUpCrypto() {
         logPhase(2);
         crypto.cleanUp();
@@ -365,7 +384,7 @@ public final class Knet {
         log.log(Subsystem.TOTEM, Level.DEBUG, "totemknet_crypto_reconfigure_phase %d, index=%d", phase, crypto.index());
     }
 
-    /** All hosts with their links, ascending by node id, this node included. */
+    /** Returns all hosts with their links, including this node, in ascending order of node id. */
     public List<HostStatus> hostStatus() {
         List<HostStatus> statuses = new ArrayList<>();
         for (Host host : hosts.all()) {
@@ -374,7 +393,7 @@ public final class Knet {
         return statuses;
     }
 
-    /** All links, ascending by node id and link number, the loopback link included. */
+    /** Returns all links, including the loopback link, in ascending order of node id and link number. */
     public List<LinkStatus> linkStatus() {
         List<LinkStatus> statuses = new ArrayList<>();
         for (HostStatus host : hostStatus()) {
@@ -383,7 +402,7 @@ public final class Knet {
         return statuses;
     }
 
-    /** Shows all counters, links by node id and number first. */
+    /** Passes all counters to the visitor, starting with those of the links in order of node id and link number. */
     public void visitStatistics(StatisticVisitor visitor) {
         for (Host host : hosts.all()) {
             for (Link link : host.links) {

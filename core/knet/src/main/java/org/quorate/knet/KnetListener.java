@@ -1,36 +1,40 @@
 package org.quorate.knet;
 
-/** The layer above knet. Called while knet handles an input, after its own state is complete. */
+/** Receives the events of knet. It is called while knet handles an input, after knet has updated its own state. */
 public interface KnetListener {
     /**
-     * A whole, authenticated, decompressed message. The buffer is only valid during the call.
+     * Delivers a complete, authenticated, decompressed message. The buffer is valid only during the call.
      *
      * @param fromHost the sender's node id
-     * @param channel data channel 0..31, 0 for totem
+     * @param channel the data channel, 0..31; totem uses 0
      */
     void onMessage(int fromHost, int channel, byte[] buffer, int offset, int length);
 
-    /** A join of totem was dropped. Only the replay of a recording of layout 5 calls this. */
+    /** Reports that a totem join message was dropped. Only the replay of a recording of layout 5 calls this. */
     default void onDroppedJoin(int fromHost) {}
 
-    /** A host has its first usable link, or has lost its last. */
+    /** Reports that a host has gained its first usable link or lost its last. */
     void onReachabilityChanged(int hostId, boolean reachable);
 
     /**
-     * A host is to be evicted. Only the replay of a recording of layout 3 calls this, once until the host has been heard again.
+     * Reports that a host should be evicted. Only the replay of a recording of layout 3 calls this, and only once until
+     * a packet from the host arrives again.
      *
-     * @param reason for the log, behind the words "node 3"
+     * @param reason the text that follows, for example, "node 3" in the log
      */
     default void onDeparted(int hostId, String reason) {}
 
-    /** Whether the layer above still counts on this host, so that its lost links should return as fast as possible. Must change nothing. */
+    /**
+     * Returns whether the layer above still waits for this host, so that its lost links should be restored as fast as
+     * possible. It must have no side effects.
+     */
     default boolean isAwaited(int hostId) {
         return true;
     }
 
-    /** One link to one host went up or down. */
+    /** Reports that a link to a host went up or down. */
     void onLinkChanged(int hostId, int link, boolean up);
 
-    /** User bytes that fit one datagram on every connected link. */
+    /** Reports the new number of payload bytes that fit into one datagram on every connected link. */
     void onDataMtuChanged(int mtu);
 }

@@ -1,6 +1,6 @@
 package org.quorate.knet;
 
-/** The user of {@link Leases}. It is called while knet handles an input, and may send messages. */
+/** Receives the events of {@link Leases}. It is called while knet handles an input, and may send messages. */
 public interface LeaseListener {
     /** Ignores everything. */
     LeaseListener NONE = new LeaseListener() {
@@ -11,13 +11,17 @@ public interface LeaseListener {
         public void onSilenceAgreed(int[] silent) {}
     };
 
-    /** Time has passed, or a lease that had ended is held again. Called at least every 200 ms while leases are in use. */
+    /**
+     * Reports that time has passed, or that an expired lease is held again. It is called at least every 200 ms while
+     * leases are in use.
+     */
     void onLeasesChanged();
 
     /**
-     * All other members have reported that exactly these members are silent, and that these depend on their leases. Repeated while that lasts.
+     * Reports that all other members agree that exactly these members are silent and depend on their leases. The call
+     * is repeated for as long as that is true.
      *
-     * @param silent node ids, not empty
+     * @param silent the node ids, at least one
      */
     void onSilenceAgreed(int[] silent);
 }

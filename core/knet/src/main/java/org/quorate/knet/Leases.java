@@ -7,9 +7,9 @@ import org.quorate.knet.packet.PingPacket;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * The leases of {@code totem.silence_timeout}, carried by pings and pongs. A lease is one member's guarantee to another that it will not put a
- * ring without the holder into service before the lease ends. This class keeps the times; the quorum service acts on them. docs/operating/failures.md has
- * the safety argument.
+ * Tracks the leases of {@code totem.silence_timeout}, which travel in pings and pongs. A lease is one member's
+ * guarantee to another that it will not put a ring without the holder into service before the lease expires. This class
+ * keeps the times; the quorum service acts on them. docs/operating/failures.md has the safety argument.
  *
  * <p>All times are in ns on the node's monotonic clock. Node ids that are not configured are ignored.
  */
@@ -19,7 +19,7 @@ public final class Leases {
     /** The holder's lease is shorter than the grantor's by this fraction, so clock rates may differ by 6 %. */
     private static final int DRIFT_DIVISOR = 16;
 
-    /** It is also shorter by this time, in which the holder's clients learn that it has lost quorum. */
+    /** The holder's lease is also shorter by this time, which lets its clients learn that it has lost quorum. */
     private static final long NOTICE_NANOS = 100 * NANOS_PER_MS;
 
     private final Timers timers;
@@ -29,7 +29,7 @@ public final class Leases {
     private LeaseListener listener = LeaseListener.NONE;
     private boolean isOn;
 
-    /** A member is silent so long after the last ping that it has answered was sent. */
+    /** The time after which a member counts as silent, measured from the sending of the last ping that it answered. */
     private long termNanos;
 
     private long lastTickNanos;
@@ -44,12 +44,15 @@ public final class Leases {
         this.inquiries = inquiries;
     }
 
-    /** Sets the one listener. */
+    /** Sets the listener, replacing any previous one. */
     public void listen(LeaseListener newListener) {
         listener = newListener;
     }
 
-    /** With 0 this node grants nothing and answers pings as corosync does. It goes on renewing the leases that others expect it to hold. */
+    /**
+     * Sets the silence timeout. With 0, this node grants no leases and answers pings as corosync does. It keeps
+     * renewing the leases that other nodes expect it to hold.
+     */
     void configure(int silenceMs) {
         // The grantor's last ping and the holder's can each be a tick old, and the lease must still last for silenceMs.
         long leaseNanos = silenceMs * NANOS_PER_MS + Protocol.TICK_NANOS + NOTICE_NANOS;
@@ -67,7 +70,10 @@ public final class Leases {
         }
     }
 
-    /** The previous process on this machine may have granted leases to anybody just before it ended. */
+    /**
+     * Starts tracking. The previous process on this machine may have granted a lease to any node just before it exited,
+     * so all nodes are assumed to hold one.
+     */
     void start() {
         lastTickNanos = timers.nowNanos();
         if (isOn) {
@@ -87,7 +93,8 @@ public final class Leases {
     public void restrictTo(int[] members) {
         for (Host host : hosts.all()) {
             if (host.lease.isMember && !contains(members, host.id)) {
-                // A deaf node goes on sending until its links are down, and would make the new ring gather in vain.
+                // A node that cannot receive keeps sending until its links are down, and would push the new ring into
+                // needless gather rounds.
                 host.lease.isIgnored = isOn && isSilent(host.lease);
                 host.lease.isMember = false;
             }
@@ -107,13 +114,15 @@ public final class Leases {
         findSilence();
     }
 
-    /** When the last lease ends that this node has granted to a node; a time in the past if there is none. */
+    /**
+     * Returns when the last lease that this node has granted to a node expires, or a time in the past if there is none.
+     */
     public long grantedUntilNanos(int nodeId) {
         Host host = hosts.find(nodeId);
         return host == null || host.self ? Long.MIN_VALUE : host.lease.grantedUntilNanos;
     }
 
-    /** The configured nodes, this one included, that are not among the given ones. */
+    /** Returns the configured nodes that are not among the given ones. This may include the local node. */
     public int[] nodesOutside(int[] members) {
         return Arrays.stream(hosts.all())
                 .mapToInt(host -> host.id)
@@ -121,7 +130,7 @@ public final class Leases {
                 .toArray();
     }
 
-    /** The process of a node has ended, and the leases that it held have ended with it. */
+    /** Ends the leases held by a node whose process has exited. */
     public void release(int nodeId) {
         Host host = hosts.find(nodeId);
         if (host != null) {
@@ -145,8 +154,8 @@ public final class Leases {
         }
         control.grant(
                 link, packet, offset, Math.clamp(leaseMs, 0, PingPacket.MAX_LEASE_MS), lease.isMember ? silence : 0);
-        // After an outage the host can grant a full lease only when it has this pong, and the next tick may be too late
-        // to ask for it.
+        // After an outage, the host can grant a full lease only once it has this pong, and the next tick may be too
+        // late to request it.
         boolean endsSoon = heldUntilNanos(link.host.id) < timers.nowNanos() + 2 * Protocol.TICK_NANOS;
         if (lease.isMember && endsSoon && !lease.isRenewedEarly) {
             lease.isRenewedEarly = true;
@@ -156,13 +165,16 @@ public final class Leases {
 
     // ---- the holder's side
 
-    /** When the lease from a node ends; {@link Long#MAX_VALUE} if that node grants no leases, and so never evicts early. */
+    /**
+     * Returns when the lease from a node expires, or {@link Long#MAX_VALUE} if that node grants no leases and so never
+     * evicts early.
+     */
     public long heldUntilNanos(int nodeId) {
         Host host = hosts.find(nodeId);
         return host == null || !host.lease.isGrantor ? Long.MAX_VALUE : host.lease.heldUntilNanos;
     }
 
-    /** Whether a member that grants leases and is not silent has not granted this node one yet. */
+    /** Returns whether this node still lacks a lease from a member that grants leases and is not silent. */
     public boolean isGrantPending() {
         for (Host host : hosts.all()) {
             Lease lease = host.lease;
@@ -190,7 +202,10 @@ public final class Leases {
         return lease.isMember && (isOn || lease.isGrantor);
     }
 
-    /** Everything counts from the time at which the ping was sent, because nobody knows how long the pong was under way. */
+    /**
+     * Handles a pong. All times count from the sending of the ping, because it is unknown how long the pong was in
+     * transit.
+     */
     void onPong(Host host, PingPacket pong) {
         Lease lease = host.lease;
         long sentNanos = pong.timestampNanos();
@@ -221,7 +236,7 @@ public final class Leases {
 
     // ---- silence
 
-    /** Called every 200 ms. */
+    /** Runs every 200 ms. */
     void onTick() {
         long now = timers.nowNanos();
         long stalledNanos = Math.max(0, now - lastTickNanos - Protocol.TICK_NANOS);
@@ -265,7 +280,10 @@ public final class Leases {
         }
     }
 
-    /** One member's opinion is never enough: it may be the one that is deaf, or only the path between the two may be cut. */
+    /**
+     * Notifies the listener if all responsive members report the same silent members. One member's view is never
+     * enough: it may be the one that cannot receive, or only the path between the two may have failed.
+     */
     private void reportAgreement() {
         if (silence == 0) {
             return;

@@ -5,7 +5,10 @@ import org.quorate.config.LinkParameters;
 import org.quorate.knet.crypto.PacketSizes;
 import org.quorate.knet.packet.Protocol;
 
-/** State of one link to one host (spec 10 §8.1). Whoever owns a concern changes its fields: {@link Heartbeat}, {@link PathMtuDiscovery}. */
+/**
+ * Holds the state of one link to one host (spec 10 §8.1). {@link Heartbeat} and {@link PathMtuDiscovery} each update
+ * the fields that concern them.
+ */
 final class Link {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long NANOS_PER_MICRO = 1_000L;
@@ -28,7 +31,7 @@ final class Link {
     boolean enabled;
     boolean connected;
     boolean wasEverUp;
-    /** Cleared by an ICMP error until the link was taken down for it (spec 10 §11.2). */
+    /** This is false from an ICMP error until the link has been taken down because of it (spec 10 §11.2). */
     boolean transportConnected = true;
 
     int backoff = Protocol.MAX_BACKOFF;
@@ -40,17 +43,17 @@ final class Link {
     long lastPongNanos;
     boolean pingSent;
     long lastPingNanos;
-    /** Wire bytes of the last ping, 0 before the first. */
+    /** The size of the last ping on the wire, in bytes, or 0 before the first. */
     int lastPingBytes;
 
-    /** When the peer's machine was last known to be there; negative before the first ping. */
+    /** The last time at which the peer's machine was known to be up, or a negative value before the first ping. */
     long heardNanos = -1;
 
     boolean silenceTold;
 
     int mtu;
     boolean validMtu = true;
-    /** In a row. */
+    /** The number of consecutive path MTU searches that have failed. */
     int failedMtuSearches;
 
     boolean mtuRunDue = true;
@@ -68,7 +71,7 @@ final class Link {
         this.mtu = loopback ? Protocol.LOOPBACK_MTU : sizes.maxUserData(minimum - overhead());
     }
 
-    /** Returns whether anything changed. */
+    /** Applies the ping settings and returns whether any of them changed. */
     boolean setTimers(LinkParameters parameters) {
         long interval = parameters.pingIntervalMs() * NANOS_PER_MILLI;
         long timeout = parameters.pingTimeoutMs() * NANOS_PER_MILLI;
@@ -81,7 +84,7 @@ final class Link {
         return changed;
     }
 
-    /** Bytes of IP and UDP headers. */
+    /** Returns the size of the IP and UDP headers, in bytes. */
     int overhead() {
         return (peer.isV6() ? Protocol.IPV6_OVERHEAD : Protocol.IPV4_OVERHEAD) + Protocol.UDP_OVERHEAD;
     }
@@ -90,7 +93,7 @@ final class Link {
         return enabled && connected;
     }
 
-    /** Whether data may use it. */
+    /** Returns whether the link may carry data. */
     boolean isActive() {
         return isUp() && validMtu;
     }
@@ -99,7 +102,10 @@ final class Link {
         adjustedTimeoutNanos = timeoutNanos(backoff);
     }
 
-    /** How long the link may be without a pong at this factor, which falls from 10 to 1 in the first seconds of a link. */
+    /**
+     * Returns how long the link may go without a pong at this backoff factor. The factor falls from 10 to 1 during the
+     * first seconds of a link.
+     */
     long timeoutNanos(int factor) {
         return pongTimeoutNanos * factor + Protocol.LATENCY_MULTIPLIER * latencyMicros * NANOS_PER_MICRO;
     }

@@ -26,19 +26,22 @@ final class LinkSelection {
         this.mode = mode;
     }
 
-    /** A host was removed. */
+    /** Records a change that involves no reselection, namely the removal of a host. */
     void markChanged() {
         changed = true;
     }
 
-    /** Whether anything was reselected since the last call. */
+    /** Returns whether anything was reselected since the last call. */
     boolean takeChanged() {
         boolean result = changed;
         changed = false;
         return result;
     }
 
-    /** To be called after every change of a link of the host. */
+    /**
+     * Selects the host's links again and updates its reachability. It must be called after every change to one of its
+     * links.
+     */
     void reselect(Host host) {
         changed = true;
         if (host.self) {
@@ -71,7 +74,10 @@ final class LinkSelection {
         host.reachable = reachable;
     }
 
-    /** Chooses the links for data anew, and leaves it at that: enough if a link is bypassed, or no longer. */
+    /**
+     * Selects the data links again without logging or updating reachability. That is enough when a link starts or stops
+     * being bypassed.
+     */
     void route(Host host) {
         if (mode == LinkMode.PASSIVE) {
             selectBest(host);
@@ -80,7 +86,10 @@ final class LinkSelection {
         }
     }
 
-    /** A bypassed link carries data if all others are bypassed, too. */
+    /**
+     * Returns whether the link may be selected. A bypassed link qualifies only if all other active links are bypassed
+     * too.
+     */
     private static boolean isUsable(Link link) {
         if (!link.isActive()) {
             return false;

@@ -2,7 +2,9 @@ package org.quorate.knet;
 
 import org.quorate.config.cmap.CmapType;
 
-/** Counters of one link (spec 10 §12.10). Sent bytes are counted on the wire, received bytes after decryption. */
+/**
+ * Holds the counters of one link (spec 10 §12.10). Sent bytes are counted on the wire, received bytes after decryption.
+ */
 final class LinkStatistics {
     private static final long NO_MINIMUM = 0xFFFF_FFFFL;
 
@@ -15,7 +17,7 @@ final class LinkStatistics {
     int downCount;
     int upCount;
 
-    /** One kind of packet. */
+    /** The counters for one kind of packet. */
     static final class Traffic {
         long txPackets;
         long txBytes;
@@ -42,13 +44,13 @@ final class LinkStatistics {
         }
     }
 
-    /** Extremes of the running average, not of single round trips. */
+    /** Updates the minimum and maximum of the running average. Single round trips are not tracked. */
     void latency(long averageMicros) {
         latencyMin = Math.min(latencyMin, averageMicros);
         latencyMax = Math.max(latencyMax, averageMicros);
     }
 
-    /** After a clear the minimum is 0 and stays so, like the original's. */
+    /** Resets the counters. As in kronosnet, the minimum is 0 afterwards and stays 0. */
     void clear() {
         data.clear();
         ping.clear();

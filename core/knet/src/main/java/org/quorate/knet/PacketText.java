@@ -3,9 +3,9 @@ package org.quorate.knet;
 import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PacketHeader;
 
-/** Names packets in clear for people: {@code token from 2}, {@code ping from 3}. */
+/** Describes decrypted packets in a readable form, such as {@code token from 2} or {@code ping from 3}. */
 public final class PacketText {
-    /** Where a totem message has its type (spec 20 §2). */
+    /** The offset of the type field in a totem message (spec 20 §2). */
     private static final int TOTEM_TYPE_OFFSET = 3;
 
     private static final String[] TOTEM = {
@@ -14,7 +14,7 @@ public final class PacketText {
 
     private PacketText() {}
 
-    /** One packet; what is none is called an unreadable datagram. */
+    /** Describes one packet. Anything that is not a knet packet is described as an unreadable datagram. */
     public static String of(byte[] packet, int offset, int length) {
         if (length < PacketHeader.MIN_PACKET || PacketHeader.version(packet, offset) != PacketHeader.VERSION) {
             return "unreadable datagram";

@@ -15,15 +15,18 @@ import org.quorate.knet.crypto.PacketSizes;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * Finds the largest packet each link carries (spec 10 §10). A pass visits the links that are due one after the other, with one
- * probe outstanding; the data MTU is the smallest result of all connected links.
+ * Finds the largest packet that each link carries (spec 10 §10). A pass visits the links that are due in turn, with one
+ * probe outstanding at a time. The data MTU is the smallest result of all connected links.
  */
 final class PathMtuDiscovery {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long FIRST_RETRY_NANOS = NANOS_PER_SECOND / 5;
     private static final int MOST_DOUBLINGS = 16;
 
-    /** Of one probe within its time. With one, 10 % loss looks like a path that carries nothing, about twice an hour. */
+    /**
+     * How often a probe is sent within its timeout. If it is sent only once, 10 % packet loss makes a path look
+     * unusable about twice an hour.
+     */
     private static final int SENDINGS = 6;
 
     private final Timers timers;
@@ -43,24 +46,24 @@ final class PathMtuDiscovery {
     private final Deque<Link> pending = new ArrayDeque<>();
     private @Nullable Search current;
 
-    /** The bisection on one link (spec 10 §10.3). Sizes are bytes of the whole IP packet. */
+    /** The state of the binary search on one link (spec 10 §10.3). Sizes are in bytes and cover the whole IP packet. */
     private static final class Search {
         final Link link;
-        /** Sizes tried so far. */
+        /** The number of sizes tried so far. */
         int attempt;
         /** The largest size that was answered. */
         int good;
-        /** The smallest size that was not, 0 while there is none. */
+        /** The smallest size that was not answered, or 0 if there is none yet. */
         int bad;
-        /** The size on its way. */
+        /** The size of the outstanding probe. */
         int probe;
 
         long probeSentNanos;
 
         int repeatsLeft;
-        /** How long its answer may take. */
+        /** The timeout of the outstanding probe. */
         long allowedNanos;
-        /** What the kernel said when it refused a probe, else 0. */
+        /** The MTU that the kernel reported when it refused a probe, or 0 if it has not. */
         int reportedKernelMtu;
 
         boolean misconfigurationReported;
@@ -74,7 +77,7 @@ final class PathMtuDiscovery {
             return (good + bad) / 2;
         }
 
-        /** Whether nothing larger than the answered probe is left to try, given a cipher's blocks. */
+        /** Returns whether no size above the answered probe is left to try, given the cipher's block size. */
         boolean isExact(int block) {
             if (block > 0) {
                 return probe + block >= Protocol.MAX_PROBE || (bad != 0 && bad <= probe + block);
@@ -104,7 +107,7 @@ final class PathMtuDiscovery {
         this.dataMtu = PacketSizes.CLEAR.minimumDataMtu();
     }
 
-    /** User bytes per packet that fit every connected link. */
+    /** Returns the number of payload bytes per packet that fit every connected link. */
     int dataMtu() {
         return dataMtu;
     }
@@ -114,19 +117,22 @@ final class PathMtuDiscovery {
         debug("handle: PMTUd interval set to: %d seconds", seconds);
     }
 
-    /** Whether a probe is sent again while its answer is waited for. */
+    /** Sets whether a probe is resent while its reply is outstanding. */
     void setRepeating(boolean repeating) {
         sendings = repeating ? SENDINGS : 1;
     }
 
-    /** 0 discovers, anything else is the packet size to use. */
+    /** Sets a fixed packet size, or enables discovery if it is 0. */
     void setManualMtu(int mtu) {
         manualMtu = mtu;
         info("pmtud: MTU manually set to: %d", mtu);
         requestRerun("pmtud");
     }
 
-    /** Looks again at all links from the next tick on; a pass under way is abandoned, old values stay. */
+    /**
+     * Probes all links again, starting at the next tick. A pass in progress is abandoned, and the previous results stay
+     * in effect.
+     */
     void requestRerun(String subsystem) {
         if (current != null) {
             debug("pmtud: PMTUD for host: %d link: %d has been rescheduled", current.link.host.id, current.link.id);
@@ -142,7 +148,7 @@ final class PathMtuDiscovery {
         }
     }
 
-    /** Until the paths are known again, data keeps to what always passes. */
+    /** Falls back to the minimum data MTU, which fits every path, until discovery has run again. */
     void resetDataMtu() {
         dataMtu = crypto.sizes().minimumDataMtu();
         log.log(Subsystem.TOTEM, Level.DEBUG, "Knet pMTU change: %d", dataMtu);
@@ -164,7 +170,7 @@ final class PathMtuDiscovery {
         }
     }
 
-    /** Every 200 ms. */
+    /** Runs every 200 ms. */
     void onTick() {
         if (current != null) {
             return;
@@ -194,8 +200,9 @@ final class PathMtuDiscovery {
     }
 
     /**
-     * A few lost probes look like a path that carries next to nothing, and such a link gets no data. So it does not wait a whole interval for
-     * its next search (docs/operating/differences.md 24). A path that really is so narrow is asked less and less often.
+     * Returns the time between two searches on a link. A few lost probes look like a path with a tiny MTU, and such a
+     * link gets no data. It therefore does not wait a whole interval for its next search (docs/operating/differences.md
+     * 24). If the MTU really is that small, the retries back off exponentially.
      */
     private long pauseNanos(Link link) {
         return link.validMtu || manualMtu != 0
@@ -203,7 +210,10 @@ final class PathMtuDiscovery {
                 : Math.min(intervalNanos, FIRST_RETRY_NANOS << Math.min(link.failedMtuSearches - 1, MOST_DOUBLINGS));
     }
 
-    /** A reply came in on a link. One of an earlier probe, late, says nothing about the present one. */
+    /**
+     * Handles a reply on a link. A late reply to an earlier probe is ignored, because it says nothing about the current
+     * one.
+     */
     void onReply(Link link, int size) {
         Search search = searchOn(link);
         if (search == null || size != search.probe) {
@@ -227,7 +237,7 @@ final class PathMtuDiscovery {
         nextProbe(search, search.halfWay());
     }
 
-    /** Whether a probe is on its way over this link. */
+    /** Returns whether a probe is outstanding on this link. */
     boolean isProbing(Link link) {
         return searchOn(link) != null;
     }
@@ -237,9 +247,9 @@ final class PathMtuDiscovery {
     }
 
     /**
-     * The kernel refused a datagram to this link.
+     * Handles the kernel's refusal of a datagram on this link.
      *
-     * @param kernelMtu largest IP packet it would take, 0 if it did not say
+     * @param kernelMtu the largest IP packet that the kernel would accept, or 0 if it did not report one
      */
     void onSendRefused(Link link, int kernelMtu) {
         if (kernelMtu > 0) {
@@ -252,7 +262,8 @@ final class PathMtuDiscovery {
             search.bad = kernelMtu > 0 ? kernelMtu + 1 : search.probe;
             nextProbe(search, kernelMtu > 0 ? kernelMtu : search.halfWay());
         } else if (search == null || kernelMtu != search.reportedKernelMtu) {
-            // a pass under way goes on: refused data comes in bursts and would keep it from ever ending
+            // A pass in progress continues. Refusals of data come in bursts, and restarting for each would keep the
+            // pass from ever finishing.
             requestNextPass("udp");
         }
     }

@@ -14,26 +14,29 @@ import org.quorate.base.time.Timers;
 import org.quorate.config.cmap.CmapType;
 
 /**
- * Counts packets that must be dropped for a reason an operator can remove, by source address and reason, and names the cause
- * at most once in ten seconds each. The original either says nothing or two lines a packet.
+ * Counts packets that are dropped for a reason that an operator can fix, by source address and reason. It logs the
+ * cause at most once every ten seconds for each such pair. kronosnet logs either nothing or two lines per packet.
  */
 final class PeerFaults {
     private static final long REPORT_INTERVAL_NANOS = 10_000_000_000L;
 
-    /** Bounds memory against forged addresses; the source silent for longest makes room. */
+    /**
+     * Limits the memory that forged addresses can use. When the table is full, the least recently seen source is
+     * evicted.
+     */
     private static final int MAX_SOURCES = 64;
 
-    /** What is wrong with a packet, and what that says about its sender. */
+    /** The reason for dropping a packet, with an explanation of what it implies about the sender. */
     enum Fault {
-        AUTHENTICATION("packets that fail authentication: its authkey differs, or crypto is off there"),
-        CLEAR_TEXT("packets in clear text: crypto is off there, but on here"),
-        NOT_KNET("packets that are not knet version 1: crypto is on there, but off here"),
-        NOT_CONFIGURED("packets refused: only encrypted packets are accepted here, but no crypto is configured"),
-        UNKNOWN_NODE("packets of a node id that is not in the nodelist here"),
-        WRONG_ADDRESS(
-                "packets from an address that is not its own on this link: nodelists differ, or links are crossed"),
-        REFUSED(
-                "refused: nobody listens on our port there, or a firewall refuses it; is it down, or is its port another?");
+        AUTHENTICATION("packets that fail authentication: the sender has a different authkey, or has crypto disabled"),
+        CLEAR_TEXT("packets in clear text: crypto is disabled on the sender but enabled on this node"),
+        NOT_KNET("packets that are not knet version 1: crypto is enabled on the sender but disabled on this node"),
+        NOT_CONFIGURED("packets refused: this node accepts only encrypted packets, but has no crypto configured"),
+        UNKNOWN_NODE("packets with a node id that is not in this node's nodelist"),
+        WRONG_ADDRESS("packets from an address that is not the sender's configured address on this link: the nodelists"
+                + " differ, or the links are crossed"),
+        REFUSED("packets refused: nobody listens on our port on that node, or a firewall rejects it; check that"
+                + " corosync is running there and uses the same port");
 
         private final String explanation;
 
@@ -71,8 +74,8 @@ final class PeerFaults {
     /**
      * Counts one packet.
      *
-     * @param namedNode the node id the packet claims, 0 if it cannot be read
-     * @return whether a report was due and written, and the original's own line should be too
+     * @param namedNode the node id that the packet claims, or 0 if it cannot be read
+     * @return whether a report was due and was logged, in which case the caller should also log kronosnet's own line
      */
     boolean count(Fault fault, IpAddress address, int port, int namedNode) {
         long now = timers.nowNanos();
@@ -126,8 +129,8 @@ final class PeerFaults {
     }
 
     /**
-     * How many packets were dropped for each reason. The original has no such counters, so a healthy node shows none: only
-     * reasons that occurred are visited.
+     * Reports how many packets were dropped for each reason. kronosnet has no such counters, so only the reasons that
+     * have occurred are visited, and a healthy node shows none.
      */
     void visit(StatisticVisitor visitor) {
         totals.forEach((fault, count) ->
@@ -138,7 +141,7 @@ final class PeerFaults {
         totals.clear();
     }
 
-    /** A link that never worked is refused by its peer's machine. */
+    /** Counts an ICMP refusal from the peer's machine, if the link has never been up. */
     void countRefusal(@Nullable Link link) {
         if (link != null && !link.wasEverUp) {
             boolean _ = count(Fault.REFUSED, link.peer, link.port, 0);

@@ -1,11 +1,12 @@
 package org.quorate.knet;
 
 /**
- * Tells since when a link has answered hardly any pings. The time of the last pong does not show that: unanswered pings are repeated ten times as
- * often as corosync sends them, so some get through a path that loses nearly everything.
+ * Tracks since when a link has answered hardly any pings. The time of the last pong does not show that: unanswered
+ * pings are repeated ten times as often as corosync sends them, so some get through even on a path that loses nearly
+ * everything.
  *
- * <p>Each ping adds one to a deficit, and each pong takes six away. The balance is settled by a pong that more than covers the deficit. That keeps
- * happening if more than one ping in six is answered, however long the answers take.
+ * <p>Each ping adds one to a deficit, and each pong subtracts six. The balance is settled by a pong that more than
+ * covers the deficit. That keeps happening if more than one ping in six is answered, however long the answers take.
  */
 final class PingBalance {
     private static final int PINGS_PER_PONG = 6;
@@ -16,7 +17,7 @@ final class PingBalance {
     private int deficit;
     private boolean isSettled = true;
 
-    /** When the first ping was sent after the balance was last settled. */
+    /** The time of the first ping after the balance was last settled. */
     private long unsettledNanos;
 
     void onPing(long nowNanos) {
@@ -42,7 +43,10 @@ final class PingBalance {
         isSettled = true;
     }
 
-    /** Returns whether the balance has been unsettled since that time. That takes several pings, because a stalled node has asked nobody. */
+    /**
+     * Returns whether the balance has been unsettled since the given time. Several unanswered pings are required,
+     * because a stalled node has sent none.
+     */
     boolean isUnsettledSince(long nanos) {
         return deficit >= PINGS_PER_PONG && unsettledNanos <= nanos;
     }

@@ -18,12 +18,17 @@ import org.quorate.knet.packet.PingPacket;
 import org.quorate.knet.packet.PmtudPacket;
 import org.quorate.knet.receive.SenderState;
 
-/** The way up: every check on a datagram, in the order of spec 10 §3, then what its type asks for. */
+/**
+ * Implements the receive path: runs all checks on a datagram in the order of spec 10 §3, then dispatches it by type.
+ */
 final class Receiver {
-    /** Where a totem message names the node it is for, in the sender's byte order: 0 for all (spec 10 §12.6). */
+    /**
+     * The offset of the target node id in a totem message. The id is in the sender's byte order, and 0 means all nodes
+     * (spec 10 §12.6).
+     */
     private static final int TARGET_NODE_OFFSET = 9;
 
-    /** Where it names its sender: 0 in a leave message (spec 20 §2.6). */
+    /** The offset of the sender's node id in a totem message. The id is 0 in a leave message (spec 20 §2.6). */
     private static final int SENDER_NODE_OFFSET = 5;
 
     private static final int TYPE_OFFSET = 3;
@@ -31,7 +36,10 @@ final class Receiver {
     private static final int TOTEM_HEADER_BYTES = 13;
     private static final int TOTEM_CHANNEL = 0;
 
-    /** A clear packet of an encrypting node has a random first byte; shorter noise says nothing about its sender. */
+    /**
+     * The minimum size of an encrypted packet. Read as clear text, such a packet has a random version byte; anything
+     * shorter is noise and says nothing about its sender.
+     */
     private static final int SHORTEST_ENCRYPTED = 48;
 
     private final int localNodeId;
@@ -90,7 +98,7 @@ final class Receiver {
         debug(enabled ? "handle: Links access lists are enabled" : "handle: Links access lists are disabled");
     }
 
-    /** Handles one datagram; returns normally whatever it contains. */
+    /** Handles one datagram. No content makes it throw. */
     void onDatagram(IpAddress source, int port, byte[] datagram, int offset, int length) {
         if (length <= 0) {
             return;
@@ -109,7 +117,8 @@ final class Receiver {
     }
 
     private void onUndecryptable(IpAddress source, int port, byte[] datagram, int offset, int length) {
-        // The random salt of one encrypted packet in 22,000 reads as a version and a type, so the sender must fit, too.
+        // In one encrypted packet out of 22,000, the random salt looks like a valid version and type, so the sender's
+        // id is checked too.
         boolean clear = PacketHeader.isPlausible(datagram, offset, length)
                 && hosts.find(PacketHeader.node(datagram, offset)) != null;
         int node = clear ? PacketHeader.node(datagram, offset) : 0;
@@ -162,7 +171,7 @@ final class Receiver {
             case PacketHeader.PMTUD -> onProbe(link, packet, offset, length);
             case PacketHeader.PMTUD_REPLY -> onProbeReply(link, packet, offset, length);
             default -> {
-                // types of other versions are none of our business
+                // Packet types of other knet versions are ignored.
             }
         }
     }
@@ -268,7 +277,10 @@ final class Receiver {
         }
     }
 
-    /** The ICMP errors of a process that has exited can take its links down before its exit notice arrives. */
+    /**
+     * Returns whether the packet is an exit notice. These bypass the link checks, because the ICMP errors for a process
+     * that has exited can take its links down before its notice arrives.
+     */
     private boolean isExitNotice(byte[] packet) {
         return data.seq() == ExitDatagrams.SEQ
                 && data.fragments() == 1
@@ -317,7 +329,10 @@ final class Receiver {
         above.onMessage(host.id, data.channel(), message, begin, size);
     }
 
-    /** Leave messages and exit notices have the type of a join, but their senders need not hear anybody. */
+    /**
+     * Returns whether the message is a real join. Leave messages and exit notices have the same type, but their senders
+     * need not be able to receive.
+     */
     private static boolean isJoin(byte[] message, int offset) {
         return message[offset + TYPE_OFFSET] == JOIN_TYPE
                 && Endian.LITTLE.getInt(message, offset + SENDER_NODE_OFFSET) != 0;

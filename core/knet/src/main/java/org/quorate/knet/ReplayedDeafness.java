@@ -3,8 +3,8 @@ package org.quorate.knet;
 import org.quorate.config.FailureDetection;
 
 /**
- * Only for the replay of recordings of layouts 3 to 5, whose nodes dropped a host's messages by other rules than {@link Deafness} does. A replay
- * must repeat what the recorded node did, so this class must not change.
+ * Exists only for replaying recordings of layouts 3 to 5, whose nodes dropped a host's messages by different rules than
+ * {@link Deafness}. A replay must repeat what the recorded node did, so this class must not change.
  */
 final class ReplayedDeafness {
     private ReplayedDeafness() {}
@@ -25,7 +25,10 @@ final class ReplayedDeafness {
                         link -> link.inquiry.replayedBalance.isSilent() || Deafness.isTimedOut(link, nowNanos));
     }
 
-    /** Returns whether the host's joins are dropped. In layout 5 they were while it answered at most half of the pings. */
+    /**
+     * Returns whether the host's joins are dropped. In layout 5 they were dropped while the host answered at most half
+     * of the pings.
+     */
     static boolean dropsJoins(Host host, FailureDetection detection, long nowNanos) {
         return detection.fastRecovery()
                 && detection.isOfLayout5()

@@ -4,18 +4,18 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Only for the replay of recordings of layout 3, whose node evicted a host that answered with ICMP "port unreachable" on every link. That is
- * unsafe, because a firewall sends the same error for a process that is alive, and no configuration turns it on. A replay must repeat what
- * the recorded node did, so this class must not change.
+ * Exists only for replaying recordings of layout 3, whose nodes evicted a host that answered with ICMP "port
+ * unreachable" on every link. That is unsafe, because a firewall sends the same error for a process that is alive, and
+ * no configuration turns it on. A replay must repeat what the recorded node did, so this class must not change.
  */
 final class ReplayedIcmpEviction {
     /**
-     * Anybody can forge a refusal, so the host is asked this often before one is believed. A second refusal cannot be waited for: after a few,
-     * Linux sends one a second.
+     * The number of ping rounds before a refusal is believed, because anyone can forge one. Waiting for a second
+     * refusal would take too long: after the first few, Linux sends only one per second.
      */
     private static final int ROUNDS = 4;
 
-    /** Enough for that second, on a link that has not refused yet. */
+    /** The maximum number of rounds. It covers that one second for a link that has not refused a packet yet. */
     private static final int MOST_ROUNDS = 60;
 
     private final Timers timers;
@@ -40,7 +40,10 @@ final class ReplayedIcmpEviction {
         }
     }
 
-    /** The machine at the other end of the link says that nobody listens on the port. */
+    /**
+     * Handles an ICMP error in which the machine at the other end of the link reports that no process listens on the
+     * port.
+     */
     void onRefused(Link link) {
         Absence absence = link.host.absence;
         if (!absence.isSuspected) {
@@ -58,7 +61,9 @@ final class ReplayedIcmpEviction {
         absence.doubtfulLinks &= ~(1 << link.id);
     }
 
-    /** On links that are down, too: a refusal takes one down at the next tick. */
+    /**
+     * Pings all links of the host, including those that are down, because a refusal takes a link down at the next tick.
+     */
     private void ask(Host host) {
         host.absence.rounds++;
         host.absence.roundNanos = timers.nowNanos();
@@ -85,7 +90,8 @@ final class ReplayedIcmpEviction {
 
     private void judge(Host host) {
         Absence absence = host.absence;
-        // what came in the first round may be the last words of the process, read after the refusal
+        // A packet that arrived in the first round may be the last one that the process sent, read only after the
+        // refusal.
         if ((absence.isHeard && absence.rounds > 1) || absence.rounds > MOST_ROUNDS) {
             absence.isSuspected = false;
         } else if (absence.rounds >= ROUNDS && absence.doubtfulLinks == 0) {
@@ -96,7 +102,7 @@ final class ReplayedIcmpEviction {
         }
     }
 
-    /** To the nearest step. */
+    /** Returns how long to wait for the host's answers, rounded to the nearest step. */
     private static long patienceNanos(Host host) {
         long longest = 0;
         for (Link link : host.links) {

@@ -1,8 +1,9 @@
 package org.quorate.knet;
 
 /**
- * Only for the replay of recordings of layout 5, whose node distrusted a host that answered at most half of its pings. That cost availability
- * under heavy loss, and {@link PingBalance} has replaced it. A replay must repeat what the recorded node did, so this class must not change.
+ * Exists only for replaying recordings of layout 5, whose nodes distrusted a host that answered at most half of their
+ * pings. That reduced availability under heavy loss, and {@link PingBalance} has replaced it. A replay must repeat what
+ * the recorded node did, so this class must not change.
  */
 final class ReplayedPingBalance {
     private static final int PINGS_PER_PONG = 2;
@@ -23,7 +24,7 @@ final class ReplayedPingBalance {
     }
 
     /**
-     * Takes note of a ping that was not answered in time.
+     * Records a ping that was not answered in time.
      *
      * @param isTimedOut whether the link has had no pong for the ping timeout
      */
@@ -56,7 +57,10 @@ final class ReplayedPingBalance {
         return isSilent;
     }
 
-    /** Returns whether the balance has not been settled for the timeout. That takes a miss, because a stalled node has asked nobody. */
+    /**
+     * Returns whether the balance has not been settled for the timeout. At least one missed pong is required, because a
+     * stalled node has sent no pings.
+     */
     boolean isOverdue(long nowNanos, long timeoutNanos) {
         return hasMissed && nowNanos - settledNanos >= timeoutNanos;
     }

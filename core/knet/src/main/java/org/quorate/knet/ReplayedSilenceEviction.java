@@ -5,13 +5,17 @@ import org.quorate.config.FailureDetection;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * Evicts a host from which nothing has come for {@code totem.silence_timeout}, as the program did that wrote recordings of layout 3. That is
- * unsafe under one-way faults, so only the replay of such a recording does it. A running node uses {@link Leases}.
+ * Evicts a host from which nothing has been received for {@code totem.silence_timeout}, as did the release that wrote
+ * recordings of layout 3. That is unsafe under one-way faults, so it is done only when such a recording is replayed. A
+ * running node uses {@link Leases}.
  */
 final class ReplayedSilenceEviction {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** So the next host is asked at every other tick. Its end would show only at the next heartbeat while the ring is idle. */
+    /**
+     * With this interval, the next host is pinged at every other tick. While the ring is idle, its crash would
+     * otherwise go unnoticed until the next heartbeat.
+     */
     private static final long WATCH_NANOS = Protocol.TICK_NANOS * 3 / 2;
 
     private final Timers timers;
@@ -31,12 +35,14 @@ final class ReplayedSilenceEviction {
         detection = next;
     }
 
-    /** Whether it matters how long a host with a single link has not answered. */
+    /**
+     * Returns whether the duration of a host's silence is measured, which matters even for a host with a single link.
+     */
     boolean countsSilence() {
         return detection.isOfLayout3() && detection.silenceMs() > 0;
     }
 
-    /** Every 200 ms. */
+    /** Runs every 200 ms. */
     void onTick() {
         if (countsSilence()) {
             for (Host host : hosts.all()) {
@@ -48,7 +54,10 @@ final class ReplayedSilenceEviction {
         }
     }
 
-    /** A tick counts as a tick however late it is: while this node stood still, answers may have come that it has not read yet. */
+    /**
+     * Adds at most one tick to the host's silence, however late the tick is. While this node was stalled, answers may
+     * have arrived that it has not read yet.
+     */
     private void countSilence(Host host) {
         Absence absence = host.absence;
         if (!absence.isUnanswered || absence.isTold) {
@@ -58,14 +67,14 @@ final class ReplayedSilenceEviction {
         if (absence.silentNanos >= detection.silenceMs() * NANOS_PER_MS) {
             tell(host, "has not answered on any link for " + detection.silenceMs() + " ms (totem.silence_timeout)");
         } else if (absence.silentNanos >= Protocol.TICK_NANOS && host.reachable) {
-            // others may have gone with it, or this node is cut off: their time is to run from now, too
+            // Other hosts may have failed too, or this node may be isolated, so their timeouts should also start now.
             for (Host other : hosts.all()) {
                 inquiries.ask(other);
             }
         }
     }
 
-    /** Each node watches one other, so that the cost does not grow with the cluster. */
+    /** Pings the next host. Each node watches only one other, so that the cost does not grow with the cluster. */
     private void watchNext() {
         Host next = hosts.nextReachable();
         if (next != null && timers.nowNanos() - next.active[0].inquiry.askedNanos >= WATCH_NANOS) {

@@ -1,17 +1,17 @@
 package org.quorate.knet;
 
-/** Why the kernel refused a datagram (spec 10 §5.2). */
+/** The reason why the kernel refused a datagram (spec 10 §5.2). */
 public enum SendError {
-    /** EMSGSIZE: larger than the interface or the known path allows. */
+    /** The datagram is larger than the interface or the known path allows (EMSGSIZE). */
     MESSAGE_TOO_BIG,
-    /** EPERM: a local firewall. */
+    /** A local firewall blocked the datagram (EPERM). */
     NOT_PERMITTED,
-    /** ENETUNREACH, ENETDOWN, EHOSTUNREACH: no route. */
+    /** There is no route to the destination (ENETUNREACH, ENETDOWN, EHOSTUNREACH). */
     UNREACHABLE,
-    /** The socket's buffer and what may wait before it are full. */
+    /** The socket's buffer and the queue in front of it are both full. */
     NO_ROOM,
     /** The link has no socket, because it could not be opened. */
     NO_SOCKET,
-    /** Anything else; the datagram is lost. */
+    /** The datagram was lost because of any other error. */
     OTHER
 }

@@ -6,8 +6,10 @@ import org.quorate.config.cmap.CmapType;
 @FunctionalInterface
 public interface StatisticVisitor {
     /**
-     * @param key full name in the statistics map, for example {@code stats.knet.node1.link0.rx_ping_packets}
-     * @param value bits of an unsigned number of this type
+     * Receives one counter.
+     *
+     * @param key the full name in the statistics map, for example {@code stats.knet.node1.link0.rx_ping_packets}
+     * @param value the bits of an unsigned number of this type
      */
     void visit(String key, CmapType type, long value);
 }

@@ -14,7 +14,10 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 import org.quorate.knet.crypto.CryptoSlots;
 
-/** Makes hosts and links what the configuration says (spec 10 §12.2, §12.8) and tells the listener what became of them. */
+/**
+ * Keeps hosts and links in line with the configuration (spec 10 §12.2, §12.8), and reports their state changes to the
+ * listener.
+ */
 final class Topology {
     private static final long MICROS_PER_MILLI = 1000L;
     private static final int LOOPBACK_LINK = 0;
@@ -161,7 +164,10 @@ final class Topology {
         adjust(link, parameters);
     }
 
-    /** A reload that replaces all links of a member removes its host and adds it again. The leases are with the process, so they stay. */
+    /**
+     * Returns the lease state for a new host. A reload that replaces all links of a member removes its host and adds it
+     * again. The leases belong to the peer's process, so they are kept.
+     */
     private Lease leaseOf(int nodeId) {
         for (Host host : removed) {
             if (host.id == nodeId) {
@@ -216,7 +222,7 @@ final class Topology {
         }
     }
 
-    /** Lets all links ping from the next tick on, those added later too. */
+    /** Enables all links, including those added later, so that they ping from the next tick on. */
     void enableLinks() {
         enabled = true;
         for (Host host : hosts.all()) {
@@ -228,13 +234,13 @@ final class Topology {
         }
     }
 
-    /** The original counts this first change of state as a loss, and tools show the count. */
+    /** Enables a link. kronosnet counts this first state change as a link failure, and the tools show that count. */
     private static void enable(Link link) {
         link.enabled = true;
         link.statistics.downCount++;
     }
 
-    /** Takes all links and hosts away. */
+    /** Removes all links and hosts. */
     void removeAll() {
         enabled = false;
         for (Host host : hosts.all()) {
@@ -259,7 +265,9 @@ final class Topology {
         knet(Level.DEBUG, "link: host: %d link: %d config has been wiped", host.id, link.id);
     }
 
-    /** Hosts whose links stay as they are are not told of again, as in the original. */
+    /**
+     * Reselects the links of the hosts whose links have changed. As in kronosnet, the other hosts are not logged again.
+     */
     private void reselectChanged() {
         selection.markChanged();
         for (Host host : hosts.all()) {
@@ -277,7 +285,7 @@ final class Topology {
         }
     }
 
-    /** Tells the listener what changed since the last time; the last step of every input. */
+    /** Reports to the listener what has changed since the last call. This is the last step of every input. */
     void tellAbove() {
         if (selection.takeChanged()) {
             for (Host host : removed.toArray(Host[]::new)) {

@@ -11,13 +11,17 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * The way down of data: compress, number, fragment, protect, and hand to the links of each destination (spec 10 §5). All
- * fragments of a message lie one behind the other in one reused buffer and leave in one call a destination and link.
+ * Implements the send path for data: compresses, numbers, fragments and encrypts a message, and passes it to the links
+ * of each destination (spec 10 §5). All fragments of a message are contiguous in one reused buffer, and are sent in one
+ * call per destination and link.
  */
 final class Transmitter {
     private static final int MARGIN = 16;
 
-    /** Well within the numbers that a receiver remembers (spec 10 §6.1). */
+    /**
+     * The maximum age, in sequence numbers, at which a resent message keeps its number. It is well within the
+     * receiver's duplicate window (spec 10 §6.1).
+     */
     private static final int OLDEST_REPEAT = 1000;
 
     private final int localNodeId;
@@ -34,7 +38,7 @@ final class Transmitter {
     private boolean forwarding;
     private int seq;
 
-    /** The number of the last unicast; 0 if it was not sent. */
+    /** The sequence number of the last unicast, or 0 if it was not sent. */
     private int unicastSeq;
 
     private byte[] clear = new byte[2048];
@@ -74,7 +78,7 @@ final class Transmitter {
                 enabled ? "handle: Data forwarding is enabled" : "handle: Data forwarding is disabled");
     }
 
-    /** Sequence number of the last message, 0 before the first. */
+    /** Returns the sequence number of the last message, or 0 before the first. */
     int lastSeq() {
         return seq;
     }
@@ -101,7 +105,11 @@ final class Transmitter {
         }
     }
 
-    /** @param isRepeat whether it is the last unicast once more, and so has its number */
+    /**
+     * Sends a message to one host.
+     *
+     * @param isRepeat whether this resends the last unicast, and so reuses its sequence number
+     */
     void unicast(int channel, int nodeId, byte[] message, int offset, int length, boolean isRepeat) {
         if (!isRepeat || (seq - unicastSeq & 0xFFFF) > OLDEST_REPEAT) {
             unicastSeq = 0;
@@ -121,7 +129,8 @@ final class Transmitter {
 
     private boolean accepts(int channel, int length) {
         if (channel < 0 || channel > Protocol.MAX_CHANNEL || length < 1 || length > Protocol.MAX_MESSAGE) {
-            throw new IllegalArgumentException("no message for knet: channel " + channel + ", " + length + " bytes");
+            throw new IllegalArgumentException(
+                    "invalid channel or length for a knet message: channel " + channel + ", " + length + " bytes");
         }
         if (!forwarding) {
             log.log(Subsystem.KNET, Level.DEBUG, "tx: Received data packet but forwarding is disabled");
@@ -129,7 +138,10 @@ final class Transmitter {
         return forwarding;
     }
 
-    /** The original carries a node's own copy over a pseudo link; totem delivers its own here, the counters stay comparable. */
+    /**
+     * Counts the node's own copy of a broadcast. kronosnet sends that copy over a loopback link. Here totem delivers
+     * its own messages, and the count keeps the statistics comparable.
+     */
     private static void countLoopback(Host self, int length) {
         Link link = self.link(0);
         if (link != null) {
@@ -137,7 +149,11 @@ final class Transmitter {
         }
     }
 
-    /** @param knownSeq of a message that was sent before, else 0 */
+    /**
+     * Compresses, fragments and encrypts a message, and returns whether it can be sent.
+     *
+     * @param knownSeq the sequence number of a message that was sent before, otherwise 0
+     */
     private boolean prepare(int channel, boolean broadcast, int knownSeq, byte[] message, int offset, int length) {
         int model = 0;
         byte[] payload = message;

@@ -1,4 +1,7 @@
-/** Links between hosts: what goes in are datagrams, timers and messages to send; what comes out are datagrams, messages and link states (spec 10). */
+/**
+ * Implements the links between hosts (spec 10). The inputs are datagrams, timers and messages to send; the outputs are
+ * datagrams, received messages and link states.
+ */
 @NullMarked
 package org.quorate.knet;
 

@@ -13,7 +13,7 @@ import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkMode;
 import org.quorate.knet.VirtualNetwork.Node;
 
-/** Encrypted links: changes of key under traffic, and what an operator is told when keys do not match. */
+/** Tests encrypted links: key changes under traffic, and what is logged when keys do not match. */
 final class CryptoTest {
     private final VirtualNetwork network = new VirtualNetwork(2);
 
@@ -48,7 +48,9 @@ final class CryptoTest {
         change(VirtualNetwork.key(2), CryptoParameters.NONE);
     }
 
-    /** Both nodes take each step at another time, as their phase messages arrive. */
+    /**
+     * Changes the key. The two nodes take each step at different times, as they do when their phase messages arrive.
+     */
     private void change(CryptoParameters from, CryptoParameters to) {
         List<Node> nodes = pair(from, from);
         Node a = nodes.get(0);
@@ -85,8 +87,8 @@ final class CryptoTest {
         assertThat(a.knet.isReachable(2)).isFalse();
         assertThat(a.lines)
                 .containsSubsequence(
-                        "warning node 2 (10.70.0.2 link 0): 1 packets that fail authentication: its authkey differs, or"
-                                + " crypto is off there",
+                        "warning node 2 (10.70.0.2 link 0): 1 packets that fail authentication: the sender has a different"
+                                + " authkey, or has crypto disabled",
                         "error opensslcrypto: Digest does not match. Check crypto key and configuration.",
                         "error rx: Unable to decrypt packet from 10.70.0.2:5405 (size 80)!");
         assertThat(a.countLines("Digest does not match")).isOne();
@@ -114,11 +116,11 @@ final class CryptoTest {
         List<Node> nodes = pair(VirtualNetwork.key(1), CryptoParameters.NONE);
         network.runMillis(3_000);
         assertThat(nodes.get(0).lines)
-                .contains("warning node 2 (10.70.0.2 link 0): 1 packets in clear text: crypto is off there, but on"
-                        + " here");
+                .contains("warning node 2 (10.70.0.2 link 0): 1 packets in clear text: crypto is disabled on the"
+                        + " sender but enabled on this node");
         assertThat(nodes.get(1).lines)
-                .contains("warning node 1 (10.70.0.1 link 0): 1 packets that are not knet version 1: crypto is on"
-                        + " there, but off here");
+                .contains("warning node 1 (10.70.0.1 link 0): 1 packets that are not knet version 1: crypto is"
+                        + " enabled on the sender but disabled on this node");
     }
 
     @Test
@@ -129,12 +131,15 @@ final class CryptoTest {
         a.knet.onDatagram(0, stranger, 40000, ping, 0, ping.length);
         assertThat(a.lines)
                 .endsWith(
-                        "warning 10.9.9.9:40000 as node 2: 1 packets from an address that is not its own on this link:"
-                                + " nodelists differ, or links are crossed",
+                        "warning 10.9.9.9:40000 as node 2: 1 packets from an address that is not the sender's"
+                                + " configured address on this link: the nodelists differ, or the links are crossed",
                         "warning rx: Packet rejected from 10.9.9.9:40000");
         ping[3] = 9;
         a.knet.onDatagram(0, stranger, 40000, ping, 0, ping.length);
-        assertThat(a.lines).last().asString().contains("as node 9: 1 packets of a node id that is not in the nodelist");
+        assertThat(a.lines)
+                .last()
+                .asString()
+                .contains("as node 9: 1 packets with a node id that is not in this node's nodelist");
     }
 
     @Test
@@ -144,7 +149,8 @@ final class CryptoTest {
         for (int i = 0; i < 10; i++) {
             a.knet.onPeerError(0, peer, peer, "Connection refused");
         }
-        assertThat(a.countLines("node 2 (10.70.0.2 link 0): 1 refused: nobody listens on our port there"))
+        assertThat(a.countLines(
+                        "node 2 (10.70.0.2 link 0): 1 packets refused: nobody listens on our port on that node"))
                 .isOne();
     }
 

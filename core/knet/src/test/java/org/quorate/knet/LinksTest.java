@@ -15,7 +15,7 @@ import org.quorate.config.LinkMode;
 import org.quorate.knet.VirtualNetwork.Node;
 import org.quorate.knet.packet.PacketHeader;
 
-/** Links between two instances in virtual time: the stories of spec 10 §8 to §10. */
+/** Tests the links between two instances in virtual time, with the scenarios of spec 10 §8 to §10. */
 final class LinksTest {
     private final VirtualNetwork network = new VirtualNetwork(1);
 
@@ -73,7 +73,7 @@ final class LinksTest {
 
     @Test
     void aLinkWithoutAnswersHasAFirewallNamedOnce() {
-        String warning = "no answer for 30 s: it is down or cut off, or a firewall drops UDP port 5405";
+        String warning = "no answer for 30 s: the node is down or unreachable, or a firewall drops UDP port 5405";
         Node a = pair(clear(1)).get(0);
         network.path = (_, _, _, _) -> 0;
         network.runMillis(29_000);

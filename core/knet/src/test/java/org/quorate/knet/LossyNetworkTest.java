@@ -14,7 +14,10 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.config.LinkMode;
 import org.quorate.knet.VirtualNetwork.Node;
 
-/** Whatever a network loses, doubles, reorders or damages: what is delivered was sent, whole, and is delivered once. */
+/**
+ * Checks that, whatever the network loses, duplicates, reorders or corrupts, each delivered message was sent, is
+ * intact, and is delivered once.
+ */
 final class LossyNetworkTest {
     @Property(tries = 40)
     void deliversASubsetOnce(

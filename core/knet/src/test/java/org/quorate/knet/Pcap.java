@@ -16,11 +16,11 @@ public final class Pcap {
     private Pcap() {}
 
     /**
-     * One datagram.
+     * One captured datagram.
      *
-     * @param nanos time of capture since the epoch
-     * @param payload possibly cut by the capture
-     * @param length of the payload before it was cut
+     * @param nanos the time of capture since the epoch
+     * @param payload the payload, which the capture may have truncated
+     * @param length the length of the payload before truncation
      */
     public record Packet(long nanos, IpAddress source, IpAddress destination, int port, byte[] payload, int length) {}
 

@@ -24,11 +24,11 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PacketHeader;
 import org.quorate.knet.packet.PingPacket;
 
-/** Captures of whole clusters, played to one instance in the place of the original at one of the nodes. */
+/** Replays captures of whole clusters to one instance, which takes the place of kronosnet on one of the nodes. */
 final class ReplayTest {
     private static final String MAGIC = "70c003";
 
-    /** Members with the addresses of the captures: 10.77.0.n on link 0 and 10.78.0.n on link 1, or fd77::n. */
+    /** Returns members with the addresses of the captures: 10.77.0.n on link 0 and 10.78.0.n on link 1, or fd77::n. */
     private static List<Member> members(int nodes, boolean v6) {
         List<Member> members = new ArrayList<>();
         for (Member member : VirtualNetwork.members(nodes, 2)) {
@@ -61,12 +61,15 @@ final class ReplayTest {
         return node;
     }
 
-    /** Something to do before the n-th packet. */
+    /** An action that runs before the n-th packet. */
     private interface Script {
         void before(int packet, Knet knet);
     }
 
-    /** Capture time less the clock of the node the capture is of, so that the pongs in it are in time; 0 for encrypted ones. */
+    /**
+     * Returns the capture time minus the clock of the captured node, so that the captured pongs arrive in time. It is 0
+     * for encrypted captures.
+     */
     private static long clockOffset(List<Pcap.Packet> packets, IpAddress node) {
         PingPacket ping = new PingPacket();
         for (Pcap.Packet packet : packets) {

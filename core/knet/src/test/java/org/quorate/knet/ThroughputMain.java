@@ -15,8 +15,8 @@ import org.quorate.config.Member;
 import org.quorate.knet.crypto.PacketCrypto;
 
 /**
- * Prints megabytes per second and allocated bytes per packet of protection alone and of the whole way down and up. Not a test:
- * run it by hand, figures depend on the machine.
+ * Prints the throughput in megabytes per second and the allocated bytes per packet, for encryption alone and for the
+ * whole send and receive path. This is not a test: run it by hand. The figures depend on the machine.
  */
 public final class ThroughputMain {
     private static final int FRAGMENT = 1400;
@@ -91,7 +91,7 @@ public final class ThroughputMain {
         for (int tick = 1; tick < 40; tick++) {
             timers.setNow(tick * 100_000_000L);
             while (timers.expireNext()) {
-                // links come up
+                // The links come up during this loop.
             }
         }
         byte[] message = VirtualNetwork.message(0, MESSAGE, 1);
@@ -121,7 +121,7 @@ public final class ThroughputMain {
         return bytes * 1000.0 / nanos;
     }
 
-    @SuppressWarnings("SystemOut") // a program to be read on a terminal
+    @SuppressWarnings("SystemOut") // This program prints to a terminal.
     private static void print(String line) {
         System.out.println(line);
     }
@@ -133,7 +133,7 @@ public final class ThroughputMain {
                 : 0;
     }
 
-    /** Hands everything to the other node at once. */
+    /** Passes everything to the other node immediately. */
     private static final class Pipe implements DatagramSender, KnetListener {
         private static final IpAddress[] ADDRESSES = {VirtualNetwork.address(1, 0), VirtualNetwork.address(2, 0)};
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Captured packets of the original, with what they must decode to. */
+/** Loads packets captured from kronosnet, together with the values that they must decode to. */
 public final class Vectors {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -38,7 +38,7 @@ public final class Vectors {
         }
     }
 
-    /** All packets of a directory that have a type. */
+    /** Returns all packets in a directory that have a type. */
     public static List<Vector> packets(String directory) {
         try (Stream<Path> files = Files.list(path(directory))) {
             return files.filter(file -> file.toString().endsWith(".json"))
@@ -61,7 +61,7 @@ public final class Vectors {
         }
     }
 
-    /** The content of a file below the vectors of knet. */
+    /** Returns the content of a file in knet's test vector directory. */
     public static byte[] bytes(String file) {
         try {
             return Files.readAllBytes(path(file));

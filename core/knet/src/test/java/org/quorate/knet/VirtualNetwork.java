@@ -22,15 +22,15 @@ import org.quorate.config.LinkMode;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 
-/** A few knet instances on a network in memory, in virtual time. Node n has 10.(70 + link).0.n. */
+/** Runs a few knet instances on an in-memory network, in virtual time. Node n has the address 10.(70 + link).0.n. */
 final class VirtualNetwork {
     static final long MILLI = 1_000_000L;
 
     private record Datagram(long atNanos, long order, int from, int to, int link, byte[] bytes) {}
 
-    /** How packets of one direction of a link fare. */
+    /** Decides what happens to the packets in one direction of a link. */
     interface Path {
-        /** Number of copies that arrive. */
+        /** Returns the number of copies that arrive. */
         int copies(int from, int to, int link, byte[] datagram);
     }
 
@@ -70,7 +70,7 @@ final class VirtualNetwork {
         return members;
     }
 
-    /** aes256/sha256 with a key of 256 bytes that depends on the number. */
+    /** Returns aes256/sha256 parameters with a 256-byte key that is derived from the number. */
     static CryptoParameters key(int number) {
         byte[] key = new byte[256];
         RandomSource.seeded(number).nextBytes(key, 0, key.length);
@@ -239,7 +239,10 @@ final class VirtualNetwork {
             return lines.stream().filter(line -> line.contains(part)).count();
         }
 
-        /** A broadcast or, with a target, unicast totem message of this many bytes with a recognisable content. */
+        /**
+         * Sends a totem message of this many bytes with recognisable content. It is a unicast if there is a target, and
+         * otherwise a broadcast.
+         */
         byte[] send(int target, int length, int mark) {
             byte[] message = message(target, length, mark);
             if (target == 0) {

@@ -9,7 +9,10 @@ import io.airlift.compress.lzo.LzoDecompressor;
 import io.airlift.compress.zstd.ZstdCompressor;
 import io.airlift.compress.zstd.ZstdDecompressor;
 
-/** Raw LZ4 and LZO1X blocks, and zstd frames. The level is not used: each has one speed here. */
+/**
+ * Handles raw LZ4 and LZO1X blocks, and zstd frames. The compression level is ignored, because the library offers only
+ * one level for each.
+ */
 final class BlockCodec implements MessageCodec {
     private final Compressor compressor;
     private final Decompressor decompressor;

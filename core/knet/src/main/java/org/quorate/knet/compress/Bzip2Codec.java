@@ -6,12 +6,14 @@ import java.io.OutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
-/** bzip2 streams. */
+/** Handles bzip2 streams. */
 final class Bzip2Codec extends StreamCodec {
     private final int blockSize;
 
     /**
-     * @param level block size in units of 100 kB, 1..9
+     * Creates a codec.
+     *
+     * @param level the block size in units of 100 kB, 1..9
      */
     Bzip2Codec(int level) {
         blockSize = level;

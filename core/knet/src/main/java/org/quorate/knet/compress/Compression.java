@@ -9,8 +9,8 @@ import org.quorate.base.log.Subsystem;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * Compresses what is sent with the configured model, and decompresses what is received with any (spec 10 §7). A result is valid
- * until the next call of its kind.
+ * Compresses outgoing messages with the configured model, and decompresses incoming ones of any model (spec 10 §7). A
+ * result is valid until the next call of the same method.
  */
 public final class Compression {
     private static final int FAILED = -1;
@@ -18,7 +18,7 @@ public final class Compression {
     private final Log log;
     private final MessageCodec.Factory codecs;
     private final @Nullable MessageCodec[] decoders = new @Nullable MessageCodec[CompressionModel.values().length];
-    /** Whose library is missing, which is said once. */
+    /** Marks the models whose library is missing, so that this is logged only once. */
     private final boolean[] missing = new boolean[CompressionModel.values().length];
 
     private final byte[] decompressed = new byte[Protocol.MAX_PACKET];
@@ -33,9 +33,10 @@ public final class Compression {
     }
 
     /**
-     * Chooses what sending does. A wrong choice is logged and turns compression off, which is not fatal.
+     * Selects the compression of outgoing messages. An invalid choice is not fatal: it is logged and turns compression
+     * off.
      *
-     * @param configuredThreshold messages up to this many bytes are sent as they are; 0 for the default of 100
+     * @param configuredThreshold messages up to this many bytes are sent uncompressed; 0 for the default of 100
      */
     public void configure(String keyword, int configuredThreshold, int configuredLevel) {
         log.log(
@@ -67,7 +68,7 @@ public final class Compression {
             log.log(
                     Subsystem.KNET,
                     Level.WARNING,
-                    "compress: knet_compression_level %d has no effect: %s has one speed here",
+                    "compress: knet_compression_level %d has no effect: Quorate supports only one level for %s",
                     level,
                     keyword);
         }
@@ -88,7 +89,10 @@ public final class Compression {
         encoder = made;
     }
 
-    /** {@code null} after a log line without the model's library: who embeds a node need not bring all along. */
+    /**
+     * Creates a codec, or logs an error and returns {@code null} if the model's library is missing. An application that
+     * embeds a node need not ship all libraries.
+     */
     private @Nullable MessageCodec create(CompressionModel wanted, int level) {
         if (missing[wanted.id()]) {
             return null;
@@ -120,7 +124,7 @@ public final class Compression {
         return encoder != null;
     }
 
-    /** Number of the configured model on the wire. */
+    /** Returns the number of the configured model on the wire. */
     public int modelId() {
         return model.id();
     }
@@ -128,7 +132,7 @@ public final class Compression {
     /**
      * Compresses a message if that makes it smaller.
      *
-     * @return length of the result in {@link #compressed()}; or -1: send it as it is
+     * @return the length of the result in {@link #compressed()}, or -1 if the message should be sent uncompressed
      */
     public int compress(byte[] message, int offset, int length) {
         if (encoder == null || length <= threshold) {
@@ -148,9 +152,10 @@ public final class Compression {
     }
 
     /**
-     * Decompresses a received message, whatever model it names and whatever it contains.
+     * Decompresses a received message. No model number or content makes it throw.
      *
-     * @return length of the result in {@link #decompressed()}; or -1 after a log line: drop the message
+     * @return the length of the result in {@link #decompressed()}, or -1 if an error was logged and the message must be
+     *     dropped
      */
     public int decompress(int modelId, byte[] source, int offset, int length) {
         CompressionModel named = CompressionModel.ofId(modelId);
@@ -173,7 +178,7 @@ public final class Compression {
             rememberMissing(named, e);
             return FAILED;
         } catch (IOException | RuntimeException e) {
-            // the libraries throw what they like for malformed input; none of it may go further
+            // The libraries throw arbitrary exceptions for malformed input, and none of them may escape.
             log.log(
                     Subsystem.KNET,
                     Level.ERROR,
@@ -189,7 +194,7 @@ public final class Compression {
     }
 
     /**
-     * Makes the codec of an algorithm.
+     * Creates the codec for an algorithm.
      *
      * @param modelId 1..7
      */

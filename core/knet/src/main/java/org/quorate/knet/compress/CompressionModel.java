@@ -2,16 +2,19 @@ package org.quorate.knet.compress;
 
 import org.jspecify.annotations.Nullable;
 
-/** The models with their numbers on the wire and their words in corosync.conf (spec 10 §7.1). */
+/** The compression models, with their numbers on the wire and their keywords in corosync.conf (spec 10 §7.1). */
 public enum CompressionModel {
     NONE(0, "none"),
-    /** Level 0 stores without compressing: the library's own default takes its place. */
+    /** In zlib, level 0 stores data without compressing it, so the library's default level is used instead. */
     ZLIB(1, "zlib", -1, 9, -1),
     LZ4(2, "lz4"),
     LZ4HC(3, "lz4hc"),
     LZO2(4, "lzo2"),
     LZMA(5, "lzma", 0, 9, 0),
-    /** The original compresses nothing without a level, for there is no level 0. The levels are sizes of blocks, and one holds a message. */
+    /**
+     * bzip2 has no level 0, so kronosnet compresses nothing unless a level is configured. The levels are block sizes,
+     * and level 1 is enough for any message.
+     */
     BZIP2(6, "bzip2", 1, 9, 1),
     ZSTD(7, "zstd");
 
@@ -21,7 +24,7 @@ public enum CompressionModel {
     private final int highestLevel;
     private final int levelForNone;
 
-    /** With one speed here, so that every level is taken and none makes a difference. */
+    /** Creates a model that has only one level in Quorate, so that any configured level is accepted and ignored. */
     CompressionModel(int id, String keyword) {
         this(id, keyword, Integer.MIN_VALUE, Integer.MAX_VALUE, 0);
     }
@@ -42,7 +45,7 @@ public enum CompressionModel {
         return keyword;
     }
 
-    /** What a configured level stands for; 0 is what is there when none is configured. */
+    /** Returns the level to use for a configured one. 0 means that no level is configured. */
     int effectiveLevel(int configured) {
         return configured == 0 ? levelForNone : configured;
     }

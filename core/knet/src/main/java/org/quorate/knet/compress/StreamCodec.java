@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Algorithms that only exist as streams: bzip2 and xz. */
+/** The base class for the algorithms that have only a stream API: bzip2 and xz. */
 abstract class StreamCodec implements MessageCodec {
     abstract OutputStream compressing(OutputStream target) throws IOException;
 
@@ -32,7 +32,7 @@ abstract class StreamCodec implements MessageCodec {
                 written += more;
             }
             if (in.read() >= 0) {
-                throw new IOException("longer than any message");
+                throw new IOException("the decompressed data exceeds the maximum message size");
             }
             return written;
         }

@@ -10,8 +10,8 @@ import org.tukaani.xz.XZ;
 import org.tukaani.xz.XZOutputStream;
 
 /**
- * .xz containers with check NONE. Reading goes past the container to its one LZMA2 stream: the dictionary a container asks for
- * may be gigabytes, but no message needs more than its own length.
+ * Handles .xz containers with check type NONE. Decompression skips the container and reads its single LZMA2 stream
+ * directly. A container may ask for a dictionary of gigabytes, but no message needs one larger than its own length.
  */
 final class XzCodec extends StreamCodec {
     private static final int DICTIONARY = 1 << 17;
@@ -24,7 +24,9 @@ final class XzCodec extends StreamCodec {
     private final int level;
 
     /**
-     * @param level preset 0..9
+     * Creates a codec.
+     *
+     * @param level the preset, 0..9
      */
     XzCodec(int level) {
         this.level = level;
@@ -64,7 +66,7 @@ final class XzCodec extends StreamCodec {
             position = skipNumber(block, position);
         }
         if ((flags & MORE_FILTERS) != 0 || position >= size || block[position] != LZMA2_FILTER) {
-            throw new IOException("xz container with other filters than LZMA2");
+            throw new IOException("xz container uses a filter other than LZMA2");
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/** RFC 1950 streams. */
+/** Handles zlib streams (RFC 1950). */
 final class ZlibCodec implements MessageCodec {
     private final Deflater deflater;
     private final Inflater inflater = new Inflater();
@@ -35,7 +35,7 @@ final class ZlibCodec implements MessageCodec {
             while (!inflater.finished()) {
                 int more = inflater.inflate(target, written, target.length - written);
                 if (more == 0 && !inflater.finished()) {
-                    throw new IOException("zlib stream is cut off or too long");
+                    throw new IOException("zlib stream is truncated or too long");
                 }
                 written += more;
             }

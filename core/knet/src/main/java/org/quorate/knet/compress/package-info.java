@@ -1,4 +1,4 @@
-/** Compression of whole messages (spec 10 §7). */
+/** Compresses and decompresses whole messages (spec 10 §7). */
 @NullMarked
 package org.quorate.knet.compress;
 

@@ -10,24 +10,26 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * The two configurations of spec 10 §4.7: one in use for sending, both good for receiving, so that a key changes without a
- * packet lost (spec 10 §4.9).
+ * Holds the two crypto configurations of spec 10 §4.7. One is used for sending and both are accepted for receiving, so
+ * that the key can change without losing a packet (spec 10 §4.9).
  */
 public final class CryptoSlots {
-    /** {@link #open}: no configuration accepts the packet and clear text is not allowed. */
+    /** The result of {@link #open} if no configuration accepts the packet and clear text is not allowed. */
     public static final int REFUSED = -1;
 
-    /** {@link #open}: take the datagram as it is. */
+    /** The result of {@link #open} if the datagram should be treated as clear text. */
     public static final int CLEAR = -2;
 
-    /** {@link #open}: only encrypted packets are accepted, but nothing is configured to decrypt them. */
+    /**
+     * The result of {@link #open} if only encrypted packets are accepted, but nothing is configured to decrypt them.
+     */
     public static final int NOT_CONFIGURED = -3;
 
     private static final int NONE = 0;
 
-    /** One configuration that is loaded. */
+    /** A loaded crypto configuration. */
     private record Slot(CryptoParameters parameters, PacketSizes sizes, PacketProtection protection) {
-        /** Log prefix of the configured model: {@code nsscrypto} or {@code opensslcrypto}. */
+        /** Returns the log prefix of the configured model: {@code nsscrypto} or {@code opensslcrypto}. */
         String subsystem() {
             return parameters.model() + "crypto";
         }
@@ -46,14 +48,18 @@ public final class CryptoSlots {
     private int failure;
     private @Nullable Slot failed;
 
-    /** @param random seeds the nonces */
+    /**
+     * Creates empty slots.
+     *
+     * @param random seeds the nonces
+     */
     public CryptoSlots(PacketProtection.Factory factory, RandomSource random, Log log) {
         this.factory = factory;
         this.random = random;
         this.log = log;
     }
 
-    /** Takes the configuration a node starts with. */
+    /** Loads the configuration with which the node starts. */
     public void initialise(CryptoParameters parameters) {
         index = 1;
         fillSlot(parameters);
@@ -61,7 +67,7 @@ public final class CryptoSlots {
         setClearAllowed(inUse == NONE);
     }
 
-    /** Whether the settings or the key differ from those loaded last. */
+    /** Returns whether the settings or the key differ from those loaded last. */
     public boolean differs(CryptoParameters next) {
         return next.cipher() != current.cipher()
                 || next.hash() != current.hash()
@@ -69,7 +75,7 @@ public final class CryptoSlots {
                 || !Arrays.equals(next.key(), current.key());
     }
 
-    /** Step 1 of a change: receive with both, still send with the old. */
+    /** Performs step 1 of a change: both configurations are accepted, and the old one is still used for sending. */
     public void load(CryptoParameters next) {
         index = 3 - index;
         totem(Level.DEBUG, "Configuring crypto %s on index %d", next, index);
@@ -80,12 +86,12 @@ public final class CryptoSlots {
         totem(Level.INFO, "kronosnet crypto reconfigured on index %d: %s", index, next);
     }
 
-    /** Step 3: send with the new. */
+    /** Performs step 3 of a change: the new configuration is used for sending. */
     public void activate() {
         inUse = slots[index] == null ? NONE : index;
     }
 
-    /** Step 4: forget the old. */
+    /** Performs step 4 of a change: the old configuration is discarded. */
     public void cleanUp() {
         int old = 3 - index;
         totem(Level.DEBUG, "Clearing old knet crypto config %d", old);
@@ -96,12 +102,12 @@ public final class CryptoSlots {
         }
     }
 
-    /** Slot number of the configuration loaded last, 1 or 2. */
+    /** Returns the slot number of the configuration loaded last, 1 or 2. */
     public int index() {
         return index;
     }
 
-    /** The configuration in use for sending; {@code null} for clear text. */
+    /** Returns the configuration that is used for sending, or {@code null} for clear text. */
     public @Nullable PacketProtection sending() {
         Slot sending = slots[inUse];
         return sending == null ? null : sending.protection();
@@ -111,22 +117,22 @@ public final class CryptoSlots {
         return clearAllowed;
     }
 
-    /** Whether packets are decrypted at all. */
+    /** Returns whether any configuration is loaded, so that decryption is attempted at all. */
     public boolean isAnyLoaded() {
         return slots[1] != null || slots[2] != null;
     }
 
-    /** Sizes of what is sent. */
+    /** Returns the size overhead of outgoing packets. */
     public PacketSizes sizes() {
         Slot sending = slots[inUse];
         return sending == null ? PacketSizes.CLEAR : sending.sizes();
     }
 
     /**
-     * Decrypts a datagram: the configuration in use first, then the other (spec 10 §4.7).
+     * Decrypts a datagram, trying the active configuration first and then the other (spec 10 §4.7).
      *
-     * @return length of the packet in {@link #clear()} from {@link #clearOffset()} on, or {@link #REFUSED}, {@link #CLEAR},
-     *     {@link #NOT_CONFIGURED}
+     * @return the length of the packet, which is in {@link #clear()} at {@link #clearOffset()}; or {@link #REFUSED},
+     *     {@link #CLEAR} or {@link #NOT_CONFIGURED}
      */
     public int open(byte[] datagram, int offset, int length) {
         failed = null;
@@ -168,7 +174,7 @@ public final class CryptoSlots {
         return REFUSED;
     }
 
-    /** Logs why the last {@link #open} failed, in the original's words. */
+    /** Logs why the last {@link #open} failed, with kronosnet's wording. */
     public void logFailure(int length) {
         if (failed == null) {
             return;

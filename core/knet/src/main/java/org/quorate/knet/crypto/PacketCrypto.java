@@ -11,23 +11,24 @@ import org.quorate.base.RandomSource;
 import org.quorate.config.CryptoParameters;
 
 /**
- * One crypto configuration: {@code salt || AES-CBC(packet || PKCS#7) || HMAC}, or {@code packet || HMAC} (spec 10 §4.2).
+ * Implements one crypto configuration: {@code salt || AES-CBC(packet || PKCS#7) || HMAC}, or {@code packet || HMAC}
+ * (spec 10 §4.2).
  *
- * <p>Initialising a {@link Cipher} for each packet would cost more than the encryption of a small one and allocate. Both
- * directions therefore run as one endless CBC stream:
+ * <p>Initialising a {@link Cipher} for each packet would allocate, and would cost more than encrypting a small packet.
+ * Both directions therefore run as one endless CBC stream:
  *
  * <ul>
- *   <li>Sending, the block in front of the packet is {@code nonce xor previous ciphertext block}, so its ciphertext, the salt,
- *       is the encrypted nonce, unpredictable and never repeated (NIST SP 800-38A appendix C, first method). The nonce is a
- *       128 bit counter with a random start.
- *   <li>Receiving, the salt is decrypted as if it were a first block: its plaintext is meaningless, but the blocks after it
- *       chain correctly.
+ *   <li>When sending, the block in front of the packet is {@code nonce xor previous ciphertext block}. Its ciphertext,
+ *       the salt, is therefore the encrypted nonce, which is unpredictable and never repeats (NIST SP 800-38A appendix
+ *       C, first method). The nonce is a 128-bit counter with a random start.
+ *   <li>When receiving, the salt is decrypted as if it were a first block. Its plaintext is meaningless, but the blocks
+ *       after it chain correctly.
  * </ul>
  *
- * <p>Source and target must be different arrays: the JDK copies the input of an operation in place.
+ * <p>Source and target must be different arrays, because the JDK copies the input of an in-place operation.
  */
 public final class PacketCrypto implements PacketProtection {
-    /** Results of {@link #open} that are not a length. */
+    /** This constant and the next three are the error results of {@link #open}. */
     public static final int BAD_SIZE = -1;
 
     public static final int BAD_DIGEST = -2;
@@ -47,7 +48,9 @@ public final class PacketCrypto implements PacketProtection {
     private final byte[] previousBlock = new byte[BLOCK];
 
     /**
-     * @param parameters with a hash and a key of sufficient length
+     * Sets up the cipher and the HMAC.
+     *
+     * @param parameters must have a hash and a key of sufficient length
      * @param random seeds the nonces
      * @throws IllegalArgumentException if the platform lacks an algorithm or the key is too short for the cipher
      */
@@ -113,7 +116,10 @@ public final class PacketCrypto implements PacketProtection {
         }
     }
 
-    /** {@code BAD_SIZE} and the other reasons are this one's. */
+    /**
+     * Verifies and decrypts one packet. A negative result is {@code BAD_SIZE} or one of the other error constants of
+     * this class.
+     */
     @Override
     public int open(byte[] wire, int offset, int length, byte[] clear) {
         int authenticated = length - digest.length;
@@ -143,7 +149,7 @@ public final class PacketCrypto implements PacketProtection {
         }
     }
 
-    /** Takes the same time whatever differs. */
+    /** Compares the digest in constant time. */
     private boolean isDigest(byte[] wire, int offset) {
         int difference = 0;
         for (int i = 0; i < digest.length; i++) {
@@ -166,14 +172,14 @@ public final class PacketCrypto implements PacketProtection {
         return length > 0 ? length : TOO_SHORT;
     }
 
-    /** Makes the next salt the encryption of this block; for tests that need a given salt. */
+    /** Makes the next salt the encryption of this block. It exists for tests that need a specific salt. */
     void setNonce(byte[] block) {
         System.arraycopy(block, 0, nonce, 0, BLOCK);
     }
 
     private void countNonce() {
         for (int i = 0; i < BLOCK && ++nonce[i] == 0; i++) {
-            // carry
+            // The loop condition propagates the carry.
         }
     }
 }

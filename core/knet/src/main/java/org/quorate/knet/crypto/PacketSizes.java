@@ -4,16 +4,17 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * What protection costs in bytes (spec 10 §4.4).
+ * The size overhead of encryption and authentication, in bytes (spec 10 §4.4).
  *
- * @param saltBytes 16 with a cipher, else 0
- * @param blockBytes 16 with a cipher, else 0; hash-only uses 0 where the original may use uninitialised memory (spec 10 §4.6)
- * @param hashBytes length of the HMAC, 0 without
+ * @param saltBytes 16 with a cipher, otherwise 0
+ * @param blockBytes 16 with a cipher, otherwise 0; with a hash but no cipher, kronosnet may use uninitialised memory
+ *     here (spec 10 §4.6)
+ * @param hashBytes the length of the HMAC, or 0 if there is none
  */
 public record PacketSizes(int saltBytes, int blockBytes, int hashBytes) {
     static final int BLOCK = 16;
 
-    /** Clear text. */
+    /** The sizes for clear text, which has no overhead. */
     public static final PacketSizes CLEAR = new PacketSizes(0, 0, 0);
 
     public static PacketSizes of(CryptoParameters crypto) {
@@ -21,13 +22,16 @@ public record PacketSizes(int saltBytes, int blockBytes, int hashBytes) {
         return new PacketSizes(block, block, crypto.hash().bytes());
     }
 
-    /** Bytes of UDP payload for {@code clearLength} bytes of clear packet. */
+    /** Returns the size of the UDP payload for a clear packet of {@code clearLength} bytes. */
     public int wire(int clearLength) {
         int padded = blockBytes == 0 ? clearLength : clearLength + blockBytes - clearLength % blockBytes;
         return padded + saltBytes + hashBytes;
     }
 
-    /** Bytes of user data that fit {@code wireLength} bytes of UDP payload; may be negative for a hopeless size. */
+    /**
+     * Returns how many bytes of user data fit into {@code wireLength} bytes of UDP payload. The result is negative if
+     * even the headers do not fit.
+     */
     public int maxUserData(int wireLength) {
         int room = wireLength - saltBytes - hashBytes;
         if (blockBytes != 0) {
@@ -36,7 +40,7 @@ public record PacketSizes(int saltBytes, int blockBytes, int hashBytes) {
         return room - Protocol.FULL_HEADER;
     }
 
-    /** The data MTU that is always safe (spec 10 §10.1). */
+    /** Returns the data MTU that fits every path (spec 10 §10.1). */
     public int minimumDataMtu() {
         return maxUserData(Protocol.MIN_PAYLOAD);
     }

@@ -1,4 +1,6 @@
-/** Authentication and encryption of packets, and the two configurations that make a change of key seamless (spec 10 §4). */
+/**
+ * Authenticates and encrypts packets, and holds the two configurations that make a key change seamless (spec 10 §4).
+ */
 @NullMarked
 package org.quorate.knet.crypto;
 

@@ -3,7 +3,7 @@ package org.quorate.knet.packet;
 import org.quorate.base.wire.Endian;
 
 /**
- * DATA: a message or one fragment of it (spec 10 §2.2). One instance is reused for all packets received.
+ * Encodes and decodes a DATA packet, which holds a message or one fragment of it (spec 10 §2.2). One instance is reused for all packets received.
  *
  * <pre>
  * off size
@@ -61,9 +61,9 @@ public final class DataPacket {
     }
 
     /**
-     * Reads a packet whose common header is already checked.
+     * Reads a packet whose common header has already been checked.
      *
-     * @return whether the packet is whole and its fields are in range; if not, drop it
+     * @return whether the packet is complete and its fields are in range; if not, it must be dropped
      */
     public boolean decode(byte[] packet, int offset, int length) {
         if (length < HEADER_BYTES) {
@@ -95,7 +95,7 @@ public final class DataPacket {
         return seq;
     }
 
-    /** Model id, possibly unknown. */
+    /** Returns the id of the compression model, which may be an unknown one. */
     public int compress() {
         return compress;
     }
@@ -108,7 +108,7 @@ public final class DataPacket {
         return fragments;
     }
 
-    /** 1..{@link #fragments()}; meaningless when that is 1. */
+    /** Returns the fragment number, 1..{@link #fragments()}. It is meaningless if there is only one fragment. */
     public int fragment() {
         return fragment;
     }

@@ -1,6 +1,6 @@
 package org.quorate.knet.packet;
 
-/** What a {@link PingPacket} says about the leases of {@code totem.silence_timeout}. */
+/** The role of a {@link PingPacket} in the lease protocol of {@code totem.silence_timeout}. */
 public enum LeaseField {
     /** The packet has corosync's layout. */
     NONE(0),
@@ -8,7 +8,7 @@ public enum LeaseField {
     REQUEST(0xA1),
     /** The sender of the ping asks for a lease, and gives up quorum without enough of them. */
     RENEWAL(0xA2),
-    /** The sender of the pong grants leases. This one may have the length 0. */
+    /** The sender of the pong grants leases. The lease in this pong may have a duration of 0. */
     GRANT(0xA3);
 
     private static final LeaseField[] ALL = values();
@@ -28,7 +28,7 @@ public enum LeaseField {
         return NONE;
     }
 
-    /** Whether it asks for a lease. */
+    /** Returns whether the packet asks for a lease. */
     public boolean isRequest() {
         return this == REQUEST || this == RENEWAL;
     }

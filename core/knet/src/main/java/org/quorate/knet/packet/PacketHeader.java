@@ -3,7 +3,7 @@ package org.quorate.knet.packet;
 import org.quorate.base.wire.Endian;
 
 /**
- * What all packets begin with (spec 10 §2.1).
+ * Encodes and decodes the header that all knet packets share (spec 10 §2.1).
  *
  * <pre>
  * off size
@@ -17,7 +17,7 @@ public final class PacketHeader {
     public static final int VERSION = 1;
     public static final int BYTES = 6;
 
-    /** Shortest packet that is looked at (spec 10 §3). */
+    /** The size of the shortest packet that is examined (spec 10 §3). */
     public static final int MIN_PACKET = 7;
 
     public static final int DATA = 0x00;
@@ -32,7 +32,7 @@ public final class PacketHeader {
     private static final int NODE_OFFSET = 2;
     private static final int PAD_OFFSET = 4;
 
-    /** Offset of the link number in link level packets. */
+    /** The offset of the link number in link-level packets. */
     public static final int LINK_OFFSET = 6;
 
     private PacketHeader() {}
@@ -61,12 +61,15 @@ public final class PacketHeader {
         return (type & LINK_LEVEL) != 0;
     }
 
-    /** The link number of a link level packet, 0..255. */
+    /** Returns the link number of a link-level packet, 0..255. */
     public static int link(byte[] packet, int offset) {
         return Endian.getU8(packet, offset + LINK_OFFSET);
     }
 
-    /** Whether the bytes look like a packet in clear text: right version and a known type with its size. */
+    /**
+     * Returns whether the bytes look like a clear-text packet: they have the right version, a known type, and the size
+     * for that type.
+     */
     public static boolean isPlausible(byte[] packet, int offset, int length) {
         if (length < MIN_PACKET || version(packet, offset) != VERSION) {
             return false;

@@ -3,8 +3,9 @@ package org.quorate.knet.packet;
 import org.quorate.base.wire.Endian;
 
 /**
- * PING and PONG (spec 10 §2.3). One instance is reused for all packets received. A pong is the ping with another type and node;
- * the time stamp comes back untouched, so its byte order is ours alone.
+ * Encodes and decodes PING and PONG packets (spec 10 §2.3). One instance is reused for all packets received. A pong is
+ * a copy of the ping with a different type and node id. The timestamp comes back unchanged, so its byte order matters
+ * only to the sender.
  *
  * <pre>
  * off size
@@ -16,14 +17,15 @@ import org.quorate.base.wire.Endian;
  *  25    1  1 periodic, 0 forced by the sequence counter
  * </pre>
  *
- * <p>Under {@code totem.silence_timeout} the 16 bytes of the time stamp, which corosync returns unread, have another layout. Byte 19 tells the
- * two apart: in a count of nanoseconds it is below 0x3c in either byte order.
+ * <p>With {@code totem.silence_timeout}, the 16 bytes of the timestamp, which corosync echoes without reading them,
+ * have a different layout. Byte 19 distinguishes the two: in a count of nanoseconds it is below 0x3c in either byte
+ * order.
  *
  * <pre>
  *   7    8  ns of the sender's monotonic clock, little endian
  *  15    4  in a grant: digest of the members that are silent for the grantor, 0 for none
  *  19    1  {@link LeaseField}
- *  20    3  in a grant: ms that the lease lasts from the time stamp on, little endian
+ *  20    3  in a grant: duration of the lease in ms, counted from the timestamp, little endian
  * </pre>
  */
 public final class PingPacket {
@@ -59,7 +61,7 @@ public final class PingPacket {
         packet[offset + TIMED_OFFSET] = (byte) (timed ? 1 : 0);
     }
 
-    /** Makes a request for a lease of an encoded ping. */
+    /** Turns an encoded ping into a request for a lease. */
     public static void encodeRequest(byte[] ping, int offset, long nowNanos, LeaseField request) {
         Endian.LITTLE.putLong(ping, offset + SECONDS_OFFSET, nowNanos);
         Endian.LITTLE.putInt(ping, offset + DIGEST_OFFSET, 0);
@@ -67,10 +69,10 @@ public final class PingPacket {
     }
 
     /**
-     * Makes a grant of the encoded pong to a request.
+     * Turns the encoded pong for a request into a grant.
      *
      * @param leaseMs 0 to {@link #MAX_LEASE_MS}
-     * @param silenceDigest of the members that are silent for this node, 0 for none
+     * @param silenceDigest the digest of the members that this node considers silent, or 0 for none
      */
     public static void encodeGrant(byte[] pong, int offset, int leaseMs, int silenceDigest) {
         Endian.LITTLE.putInt(pong, offset + DIGEST_OFFSET, silenceDigest);
@@ -84,9 +86,9 @@ public final class PingPacket {
     }
 
     /**
-     * Reads a ping or pong whose common header is already checked.
+     * Reads a ping or pong whose common header has already been checked.
      *
-     * @return whether it is whole
+     * @return whether the packet is complete
      */
     public boolean decode(byte[] packet, int offset, int length) {
         if (length < BYTES) {
@@ -121,7 +123,7 @@ public final class PingPacket {
         return nanosOfSecond;
     }
 
-    /** The time stamp in ns; arbitrary for a forged pong. */
+    /** Returns the timestamp, in ns. A forged pong can have any value. */
     public long timestampNanos() {
         return leaseField == LeaseField.NONE ? seconds * NANOS_PER_SECOND + nanosOfSecond : seconds;
     }
@@ -130,12 +132,12 @@ public final class PingPacket {
         return leaseField;
     }
 
-    /** How long the lease of a {@link LeaseField#GRANT} lasts from the time stamp on, in ms. */
+    /** Returns the duration of the lease in a {@link LeaseField#GRANT}, in ms, counted from the timestamp. */
     public int leaseMs() {
         return leaseMs;
     }
 
-    /** The digest of the silent members in a {@link LeaseField#GRANT}; 0 in a request that has come back. */
+    /** Returns the digest of the silent members in a {@link LeaseField#GRANT}, or 0 for a request that was echoed. */
     public int silenceDigest() {
         return silenceDigest;
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.quorate.base.wire.Endian;
 
 /**
- * PMTUD probe and its reply (spec 10 §2.4). One instance is reused for all packets received.
+ * Encodes and decodes a PMTUD probe and its reply (spec 10 §2.4). One instance is reused for all packets received.
  *
  * <pre>
  * off size
@@ -31,16 +31,16 @@ public final class PmtudPacket {
         Arrays.fill(packet, offset + HEADER_BYTES, offset + length, (byte) 0);
     }
 
-    /** Writes the answer of {@code node} to a probe: {@link #HEADER_BYTES} bytes. */
+    /** Writes the answer of {@code node} to a probe. It has {@link #HEADER_BYTES} bytes. */
     public static void encodeReply(byte[] packet, int offset, int node, byte[] probe, int probeOffset) {
         System.arraycopy(probe, probeOffset, packet, offset, HEADER_BYTES);
         PacketHeader.encode(packet, offset, PacketHeader.PMTUD_REPLY, node);
     }
 
     /**
-     * Reads a probe or reply whose common header is already checked.
+     * Reads a probe or reply whose common header has already been checked.
      *
-     * @return whether it is whole
+     * @return whether the packet is complete
      */
     public boolean decode(byte[] packet, int offset, int length) {
         if (length < HEADER_BYTES) {
@@ -60,7 +60,7 @@ public final class PmtudPacket {
         return link;
     }
 
-    /** Probed IP packet size in bytes. */
+    /** Returns the probed size of the IP packet, in bytes. */
     public int size() {
         return size;
     }

@@ -1,4 +1,4 @@
-/** The five knet packets, byte by byte (spec 10 §2). */
+/** Encodes and decodes the five types of knet packets (spec 10 §2). */
 @NullMarked
 package org.quorate.knet.packet;
 

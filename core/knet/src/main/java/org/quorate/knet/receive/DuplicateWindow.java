@@ -3,8 +3,9 @@ package org.quorate.knet.receive;
 import java.util.Arrays;
 
 /**
- * Which of a sender's last 4096 messages were delivered (spec 10 §6.1). A sender numbers its messages 1..65535 round and round
- * for all its destinations together, so gaps are normal; links reorder and, in active mode, duplicate.
+ * Records which of a sender's last 4096 messages have been delivered (spec 10 §6.1). A sender uses one wrapping
+ * counter, 1..65535, for all its destinations, so gaps are normal. Links reorder packets and, in active mode, duplicate
+ * them.
  */
 final class DuplicateWindow {
     static final int SIZE = 4096;
@@ -16,12 +17,15 @@ final class DuplicateWindow {
     private final boolean[] reassemblyBegun = new boolean[SIZE];
     private int newest;
 
-    /** Newest sequence number seen; 0 for none. */
+    /** Returns the newest sequence number seen, or 0 if there is none. */
     int newest() {
         return newest;
     }
 
-    /** Whether the message was delivered already. A newer number than all before moves the window. */
+    /**
+     * Returns whether the message has already been delivered. A number newer than all previous ones advances the
+     * window.
+     */
     boolean isDuplicate(int seq) {
         if (newest == 0) {
             newest = seq;
@@ -47,7 +51,7 @@ final class DuplicateWindow {
         delivered[seq & MASK] = true;
     }
 
-    /** Whether a reassembly of the message was begun, and perhaps given up. */
+    /** Returns whether reassembly of the message has been started. It may have been abandoned since. */
     boolean isReassemblyBegun(int seq) {
         return reassemblyBegun[seq & MASK];
     }
@@ -56,7 +60,7 @@ final class DuplicateWindow {
         reassemblyBegun[seq & MASK] = true;
     }
 
-    /** Forgets everything; {@code seq} is the newest then, 0 for none. */
+    /** Clears the window and makes {@code seq} the newest number; 0 means none. */
     void restart(int seq) {
         clearSlots();
         newest = seq;

@@ -6,11 +6,11 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.Protocol;
 
 /**
- * Messages of one sender of which some fragments are still missing (spec 10 §6.2). The fragment size is learned from the
- * fragments: the sender's path MTU may differ from ours and changes at any time.
+ * Reassembles the fragmented messages of one sender (spec 10 §6.2). The fragment size is learned from the fragments,
+ * because the sender's path MTU may differ from this node's and can change at any time.
  */
 final class Reassembly {
-    /** {@link #add}: nothing complete. */
+    /** The result of {@link #add} if no message is complete. */
     static final int INCOMPLETE = -1;
 
     static final int BUFFERS = 32;
@@ -27,7 +27,7 @@ final class Reassembly {
         }
     }
 
-    /** Gives up what is older than the newest numbers of the sender. */
+    /** Discards incomplete messages that are too far behind the sender's newest sequence number. */
     void expire(int newest) {
         for (Buffer buffer : buffers) {
             if (buffer.seq != 0 && ((newest - buffer.seq) & SEQ_MASK) > BUFFERS) {
@@ -43,9 +43,9 @@ final class Reassembly {
     }
 
     /**
-     * Stores a fragment of a message with more than one.
+     * Stores one fragment of a fragmented message.
      *
-     * @return length of the message, now in {@link #message()}, or {@link #INCOMPLETE}
+     * @return the length of the completed message in {@link #message()}, or {@link #INCOMPLETE}
      */
     int add(DataPacket data, byte[] packet, DuplicateWindow window) {
         Buffer buffer = bufferOf(data, window);
@@ -66,7 +66,7 @@ final class Reassembly {
         return length;
     }
 
-    /** The message completed last; valid until the next call. */
+    /** Returns the most recently completed message, which is valid until the next call. */
     byte[] message() {
         return message;
     }
@@ -101,7 +101,7 @@ final class Reassembly {
         private int fragmentSize;
         private int lastLength;
 
-        /** Order of reuse: free ones first, then the one untouched for longest. */
+        /** Returns the rank for reuse: free buffers come first, then the least recently updated one. */
         long age() {
             return seq == 0 ? -1 : lastUpdate;
         }
@@ -115,7 +115,7 @@ final class Reassembly {
             Arrays.fill(present, false);
         }
 
-        /** Stores a fragment unless it contradicts the others, was there already, or makes the message too long. */
+        /** Stores a fragment unless it contradicts the others, is a duplicate, or makes the message too long. */
         boolean add(DataPacket data, byte[] packet) {
             int number = data.fragment();
             int length = data.payloadLength();
@@ -157,7 +157,7 @@ final class Reassembly {
             return (fragments - 1) * fragmentSize + lastLength;
         }
 
-        /** Puts the last fragment in place, whose position depends on the size of the others. */
+        /** Copies the last fragment into place. Its position depends on the size of the others. */
         void complete(int length) {
             if (bytes.length < length) {
                 bytes = Arrays.copyOf(bytes, length);

@@ -2,9 +2,9 @@ package org.quorate.knet.receive;
 
 import org.quorate.knet.packet.DataPacket;
 
-/** Everything remembered of the data of one sending host: duplicates, fragments, signs of its restart (spec 10 §6). */
+/** Holds the receive state for one sending host: delivered messages, fragments, and signs of a restart (spec 10 §6). */
 public final class SenderState {
-    /** {@link #reassemble}: fragments are still missing. */
+    /** The result of {@link #reassemble} if fragments are still missing. */
     public static final int INCOMPLETE = Reassembly.INCOMPLETE;
 
     private final DuplicateWindow window = new DuplicateWindow();
@@ -13,7 +13,7 @@ public final class SenderState {
     private int lastUntimedSeq;
     private boolean gotData;
 
-    /** Whether the message was delivered already; otherwise its number is taken note of. */
+    /** Returns whether the message has already been delivered. If not, its number is recorded as seen. */
     public boolean isDuplicate(int seq) {
         gotData = true;
         return lookUp(seq);
@@ -24,26 +24,26 @@ public final class SenderState {
         return window.isDuplicate(seq);
     }
 
-    /** Takes note that the complete message goes up. */
+    /** Records that the complete message is being delivered to the layer above. */
     public void markDelivered(int seq) {
         window.markDelivered(seq);
     }
 
     /**
-     * Adds a fragment of a message with more than one.
+     * Adds one fragment of a fragmented message.
      *
-     * @return length of the now complete message in {@link #message()}, or {@link #INCOMPLETE}
+     * @return the length of the completed message in {@link #message()}, or {@link #INCOMPLETE}
      */
     public int reassemble(DataPacket data, byte[] packet) {
         return reassembly.add(data, packet, window);
     }
 
-    /** The message completed last; valid until the next packet of this sender. */
+    /** Returns the most recently completed message, which is valid until the next packet from this sender. */
     public byte[] message() {
         return reassembly.message();
     }
 
-    /** A periodic ping: a sender that has sent nothing yet was restarted (spec 10 §6.4). */
+    /** Handles a periodic ping. A change to sequence number 0 means that the sender has restarted (spec 10 §6.4). */
     public void onTimedPing(int seq) {
         if (seq == lastTimedSeq) {
             return;
@@ -54,7 +54,10 @@ public final class SenderState {
         }
     }
 
-    /** A ping forced by the counter: without data since the previous one, our window may be a whole round behind. */
+    /**
+     * Handles a ping that the sender's sequence counter triggered. If no data has arrived since the previous one, the
+     * window may be a whole wraparound behind.
+     */
     public void onUntimedPing(int seq) {
         if (seq == lastUntimedSeq || seq == 0) {
             return;
@@ -69,13 +72,13 @@ public final class SenderState {
         lookUp(seq);
     }
 
-    /** Forgets all messages: the host is out of reach or was restarted. */
+    /** Forgets all messages, because the host is unreachable or has restarted. */
     public void clear() {
         window.restart(0);
         reassembly.clear();
     }
 
-    /** Newest sequence number seen; 0 for none. */
+    /** Returns the newest sequence number seen, or 0 if there is none. */
     public int newest() {
         return window.newest();
     }

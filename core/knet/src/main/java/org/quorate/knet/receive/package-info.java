@@ -1,4 +1,4 @@
-/** What is kept of each sender: which messages were delivered, which are incomplete (spec 10 §6). */
+/** Tracks for each sender which messages have been delivered and which are incomplete (spec 10 §6). */
 @NullMarked
 package org.quorate.knet.receive;
 

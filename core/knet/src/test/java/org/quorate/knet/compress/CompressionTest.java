@@ -22,7 +22,7 @@ import org.quorate.knet.Vectors.Vector;
 import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.Protocol;
 
-/** One captured message per model, and what we compress ourselves (spec 10 §7). */
+/** Tests one captured message per model, and Quorate's own compression (spec 10 §7). */
 final class CompressionTest {
     private static final int FIRST_CONTENT = 600;
 
@@ -68,7 +68,10 @@ final class CompressionTest {
         }
     }
 
-    /** The levels that libknet 1.25 takes; and bzip2 without a level, with which it sends everything as it is. */
+    /**
+     * Covers the levels that libknet 1.25 accepts, and bzip2 without a level, with which libknet sends everything
+     * uncompressed.
+     */
     @ParameterizedTest
     @CsvSource({
         "zlib, 0", "zlib, -1", "zlib, 9", "lz4, 0", "lz4, -5", "lz4, 100", "lz4hc, 0", "lz4hc, -1", "lz4hc, 17",
@@ -125,7 +128,7 @@ final class CompressionTest {
         assertThat(compression.decompress(id, source, 14, length)).isBetween(-1, Protocol.MAX_PACKET);
     }
 
-    /** As in an application that did not bring it along. */
+    /** Simulates an application that does not ship the library. */
     @Test
     void aModelWithoutItsLibraryIsRefusedAndDropped() {
         List<Integer> asked = new ArrayList<>();

@@ -74,7 +74,7 @@ final class CryptoVectorsTest {
         assertThat(Arrays.copyOfRange(sealed, 3, sealed.length)).isEqualTo(wire);
     }
 
-    /** The block whose encryption is the salt. */
+    /** Returns the block that encrypts to the salt. */
     private static byte[] nonceOf(CryptoParameters parameters, byte[] salt) throws GeneralSecurityException {
         javax.crypto.Cipher block = javax.crypto.Cipher.getInstance("AES/ECB/NoPadding");
         byte[] key = Arrays.copyOf(parameters.key(), parameters.cipher().keyBytes());
