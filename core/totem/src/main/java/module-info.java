@@ -1,5 +1,8 @@
-/** Totem single ring protocol: membership, total order, recovery; process groups and message packing (spec 20). */
-@SuppressWarnings("module") // the readers of recorded packets are compiled later
+/**
+ * Implements the Totem single ring protocol (membership, total order, recovery), process groups and message packing
+ * (spec 20).
+ */
+@SuppressWarnings("module") // The modules that read recorded packets are compiled after this one.
 module org.quorate.totem {
     requires transitive org.quorate.base;
     requires transitive org.quorate.config;

@@ -6,17 +6,17 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * Turns delivered packets back into messages and hands them to their groups (spec 20 §7.6). A whole message is handed up where it
- * lies; only one that goes on in the next packet is copied.
+ * Unpacks and reassembles the messages in delivered packets, and passes them to their groups (spec 20 §7.6). A complete
+ * message is delivered in place; only one that continues in the next packet is copied.
  *
- * <p>Where the original throws away every packet until one ends with a whole message, this class skips just the part whose
- * beginning is unknown: the other members of the configuration deliver the rest too.
+ * <p>After a missing fragment, corosync discards every packet until one ends with a complete message. This class skips
+ * only the part whose beginning is unknown, because the other members of the configuration deliver the rest too.
  */
 final class Assembly {
-    /** Largest application message, in bytes (spec 20 §1). */
+    /** The maximum size of an application message, in bytes (spec 20 §1). */
     static final int MAX_APPLICATION_MESSAGE = 1 << 20;
 
-    /** Headers and rounding on top of it. */
+    /** The allowance for headers and rounding on top of that maximum, in bytes. */
     static final int MAX_PACKET = 65536;
 
     private static final int MAX_BYTES = MAX_APPLICATION_MESSAGE + MAX_PACKET;
@@ -38,18 +38,18 @@ final class Assembly {
         this.stats = stats;
     }
 
-    /** Which set of half messages is used: the other one during a synchronisation. */
+    /** Selects the set of partial messages. A separate, transitional set is used during a synchronisation. */
     void useTrans(boolean use) {
         useTrans = use;
     }
 
-    /** Forgets what a node had begun. */
+    /** Discards a node's partial messages. */
     void drop(int nodeId) {
         regular.remove(nodeId, this);
         trans.remove(nodeId, this);
     }
 
-    /** One packet in order. */
+    /** Handles the next packet in the total order. */
     void receive(int sender, Endian order, byte[] buffer, int offset, int length) {
         if (length < PackedLayout.FIXED_BYTES) {
             log.warning(
@@ -82,7 +82,7 @@ final class Assembly {
     }
 
     private void take(int sender, Endian order, byte[] buffer, int packet, int count, int data) {
-        // one set for the whole packet, even if a message in it ends the synchronisation
+        // One set is used for the whole packet, even if a message in it ends the synchronisation.
         Partials partials = useTrans ? trans : regular;
         int fragmented = PackedLayout.fragmented(buffer, packet);
         int continuation = PackedLayout.continuation(buffer, packet);
@@ -121,7 +121,7 @@ final class Assembly {
         recycle(partial);
     }
 
-    /** Keeps a part that goes on in the next packet. */
+    /** Stores a part that continues in the next packet. */
     private void begin(Partials partials, int sender, byte[] buffer, int offset, int length, int fragmented) {
         Partial partial = partials.find(sender);
         if (partial == null) {
@@ -138,7 +138,7 @@ final class Assembly {
         }
     }
 
-    /** False if the message is larger than any may be. */
+    /** Appends a part, or returns false if the message would exceed the maximum size. */
     private boolean append(Partial partial, byte[] buffer, int offset, int length) {
         int needed = partial.size + length;
         if (needed > MAX_BYTES) {
@@ -159,7 +159,7 @@ final class Assembly {
         }
     }
 
-    /** One whole message to the groups it names. */
+    /** Delivers a complete message to the groups that it names. */
     private void deliver(int sender, Endian order, byte[] buffer, int offset, int length) {
         int count = length < PackedLayout.GROUP_COUNT_BYTES ? 0 : order.getU16(buffer, offset);
         int names = PackedLayout.GROUP_COUNT_BYTES + 2 * count;
@@ -188,7 +188,7 @@ final class Assembly {
         }
     }
 
-    /** The beginning of a message whose rest is to come. */
+    /** The beginning of a message whose remaining fragments have not arrived yet. */
     private static final class Partial {
         final int sender;
         byte[] data;
@@ -201,7 +201,7 @@ final class Assembly {
         }
     }
 
-    /** At most one half message a sender; few senders, so a list. */
+    /** Holds at most one partial message per sender. A list is enough, because there are few senders. */
     private static final class Partials {
         private static final int BOUND = MembJoin.MAX_PROCESSORS;
 

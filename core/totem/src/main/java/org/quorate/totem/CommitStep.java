@@ -1,6 +1,8 @@
 package org.quorate.totem;
 
-/** A step of the file system's commit protocol on this node, by which the token is timed (docs/operating/speed.md). */
+/**
+ * A step of the cluster file system's commit protocol on this node, used to time the token (docs/operating/speed.md).
+ */
 public enum CommitStep {
     /** The message that was queued last is a change. */
     CHANGE_QUEUED,

@@ -5,16 +5,16 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 
 /**
- * A change of the configuration, as delivered in order with messages (spec 20 §5.6).
+ * A configuration change, which is delivered in order with the messages (spec 20 §5.6).
  *
  * @param kind transitional or regular
- * @param members node ids, ascending
- * @param left node ids that are gone; empty in a regular change
- * @param joined node ids that are new; empty in a transitional change
- * @param ringId of the new ring, in both kinds
+ * @param members the node ids, in ascending order
+ * @param left the ids of the nodes that left; empty in a regular change
+ * @param joined the ids of the nodes that joined; empty in a transitional change
+ * @param ringId the id of the new ring, in both kinds
  */
 public record ConfigurationChange(Kind kind, int[] members, int[] left, int[] joined, RingId ringId) {
-    /** Which of the two changes. */
+    /** The two kinds of configuration change. */
     public enum Kind {
         TRANSITIONAL,
         REGULAR

@@ -2,7 +2,7 @@ package org.quorate.totem;
 
 import org.quorate.base.RingId;
 
-/** Tells the layer above of configuration changes, after the assembly of messages has taken note of them. */
+/** Delivers configuration changes to the layer above, after applying them to message reassembly. */
 final class Configurations {
     private static final int[] NOBODY = {};
 
@@ -19,7 +19,10 @@ final class Configurations {
         observer = newObserver;
     }
 
-    /** What nodes that left had begun to send will never be complete (spec 20 §7.6). */
+    /**
+     * Delivers the transitional configuration. The partial messages of nodes that left are discarded, because they can
+     * never be completed (spec 20 §7.6).
+     */
     void transitional(int[] members, int[] left, RingId ringId) {
         for (int id : left) {
             assembly.drop(id);

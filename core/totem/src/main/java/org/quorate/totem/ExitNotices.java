@@ -14,7 +14,7 @@ import org.quorate.totem.wire.MembJoin;
 final class ExitNotices {
     private final RingState ring;
 
-    /** By node, the incarnation in its last join or in the last commit token. */
+    /** The incarnation of each node, from its last join or from the last commit token. */
     private final Map<Integer, Long> incarnations = new HashMap<>();
 
     private boolean areUnderstoodByAll;
@@ -24,8 +24,8 @@ final class ExitNotices {
     }
 
     /**
-     * The notice of this process. Its proc list is empty: corosync merges that list even from a late notice, and would then wait a
-     * consensus timeout for nodes that are no longer there.
+     * Encodes the notice for this process. Its proc list is empty: corosync merges that list even from a late notice,
+     * and would then wait a consensus timeout for nodes that are no longer there.
      */
     byte[] encodeOwn() {
         MembJoin notice = new MembJoin();
@@ -40,8 +40,8 @@ final class ExitNotices {
 
     /** Learns the sender's incarnation from a join that is not an exit notice. */
     void onJoin(MembJoin join) {
-        // A stale join of a member may come from an earlier process, and must not displace the number of the one in the
-        // ring.
+        // A member's stale join may come from an earlier process, and must not replace the incarnation of the process
+        // in the ring.
         if ((ring.state == TotemState.OPERATIONAL || ring.isTentative)
                 && isOlderThanRing(join)
                 && ring.members.contains(join.systemFrom)) {
@@ -66,7 +66,7 @@ final class ExitNotices {
         }
     }
 
-    /** This node commits to the ring of the token. */
+    /** Learns the incarnations from the commit token of the ring to which this node commits. */
     void onCommit(CommitToken token) {
         areUnderstoodByAll = token.incarnations.length > 0;
         for (int i = 0; i < token.incarnations.length; i++) {
@@ -75,8 +75,9 @@ final class ExitNotices {
     }
 
     /**
-     * Whether the notice is about the process that is a member now. Either test would do as a rule. The ring sequence covers a node whose
-     * newer joins were all lost, and the incarnation covers ring sequences that began again because every state directory was wiped.
+     * Returns whether the notice is about the process that is currently a member. Either of the two tests would usually
+     * be enough. The ring sequence covers a node whose newer joins were all lost, and the incarnation covers ring
+     * sequences that restarted because every state directory was wiped.
      */
     boolean isAboutMember(MembJoin notice) {
         return notice.systemFrom != ring.self
@@ -85,7 +86,7 @@ final class ExitNotices {
                 && notice.incarnation == incarnations.getOrDefault(notice.systemFrom, 0L);
     }
 
-    /** Whether a tentative join comes from a process of the installed ring, and is about that ring. */
+    /** Returns whether a tentative join comes from a process in the installed ring, and refers to that ring. */
     boolean isFromMember(MembJoin join) {
         return join.ringSeq == ring.oldRingId.seq()
                 && ring.members.contains(join.systemFrom)
@@ -96,8 +97,9 @@ final class ExitNotices {
     }
 
     /**
-     * Whether all members of the newest ring have named an incarnation. Any other would take a notice for a leave message and start its
-     * consensus timeout at once, and so could evict a node that is cut off while that node still has quorum.
+     * Returns whether all members of the newest ring have announced an incarnation. A member without one would treat a
+     * notice as a leave message and start its consensus timeout at once. It could then evict a partitioned node while
+     * that node still has quorum.
      */
     boolean areUnderstoodByAll() {
         return areUnderstoodByAll;

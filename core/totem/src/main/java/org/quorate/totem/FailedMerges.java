@@ -6,31 +6,40 @@ import java.util.TreeMap;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * Merges that fail because two nodes do not hear each other, though others hear both (spec 20 §4.11). After some in a row those who
- * hear a node that cannot come in hold it off for a while, longer each time, so that the ring goes on. Whoever did not hear it, or
- * gave it up itself, holds off nobody: if it hears it one day, it gathers, and its joins let the node in everywhere.
+ * Backs off from merges that fail because two nodes cannot reach each other, although other nodes reach both (spec 20
+ * §4.11). After several consecutive failures, the nodes that receive packets from the excluded node ignore it for a
+ * while ("hold it off"), longer each time, so that the ring keeps working. A node that received nothing from it, or
+ * that evicted it itself, holds off nobody: once a packet gets through, that node starts a gather, and its joins make
+ * all members admit the excluded node.
  */
 final class FailedMerges {
-    /** Failures in a row before a node is held off: a single one also comes of restarts and of rings that change twice. */
+    /**
+     * The number of consecutive failures before a node is held off. A single failure can also result from a restart or
+     * from a ring that changes twice.
+     */
     private static final int TOLERATED = 2;
 
     /**
-     * The first time, in consensus timeouts. An attempt in vain takes one to three, and the two sides of it do not end at once.
+     * The length of the first hold-off, in consensus timeouts. A failed attempt takes one to three of them, and its two
+     * sides do not finish at the same time.
      */
     private static final int FIRST_HOLD = 3;
 
     private static final int MOST_DOUBLINGS = 3;
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** A node that has not tried for so long after its time was not there, so it begins anew. */
+    /**
+     * The time after the end of a hold-off at which a node that has not tried again is forgotten. It was probably down,
+     * so it starts afresh.
+     */
     private static final long FORGOTTEN_NANOS = 60_000 * NANOS_PER_MS;
 
     private final RingState ring;
     private final RingTimers timers;
     private final TotemLog log;
 
-    // since the ring began to gather: whom this node heard, gave up for want of an answer, and by whom it was given up
-    // first
+    // These sets cover the current gather: the nodes that this node heard from, the nodes that it evicted for lack of
+    // an answer, and the nodes that evicted it first.
     private final NodeSet heard = new NodeSet();
     private final NodeSet givenUp = new NodeSet();
     private final NodeSet accusers = new NodeSet();
@@ -39,16 +48,19 @@ final class FailedMerges {
 
     private final TreeMap<Integer, Outsider> outsiders = new TreeMap<>();
 
-    /** A node that failed to come into the ring. */
+    /** A node that has failed to join the ring. */
     private static final class Outsider {
         int failures;
         long holdNanos;
         long untilNanos;
 
-        /** This node is one of the pair: it is outside itself, and answers those who gather with it. */
+        /**
+         * Whether this node is one of the two that cannot reach each other. It is then excluded itself, and answers the
+         * nodes that gather with it.
+         */
         boolean isPairMine;
 
-        /** It looks for this node while it is held off, as a real corosync does. */
+        /** Whether the outsider keeps trying to merge with this node while it is held off, as corosync does. */
         boolean isLooking;
     }
 
@@ -60,13 +72,13 @@ final class FailedMerges {
 
     // -------------------------------------------------------------- reception
 
-    /** Takes note of a node by a merge detect or traffic of another ring, and tells whether to ignore it. */
+    /** Records a merge detect or other traffic from a node in another ring, and returns whether to ignore it. */
     boolean holdsOff(int nodeId) {
         noteHeard(nodeId);
         return isHeld(nodeId);
     }
 
-    /** Takes note of a join and tells whether to ignore it. */
+    /** Records a join and returns whether to ignore it. */
     boolean holdsOff(MembJoin join) {
         noteHeard(join.systemFrom);
         for (int id : join.failedList) {
@@ -89,13 +101,16 @@ final class FailedMerges {
         }
     }
 
-    /** Not if somebody who is not held off has named the node. */
+    /** Returns whether the node is held off. It is not if a node that is not held off has named it in a join. */
     private boolean isHeld(int nodeId) {
         Outsider outsider = outsiders.isEmpty() ? null : outsiders.get(nodeId);
         return outsider != null && timers.nowNanos() < outsider.untilNanos && !ring.proc.contains(nodeId);
     }
 
-    /** Whether not to look for other rings: a node that is held off would only answer, and its ring would gather in vain. */
+    /**
+     * Returns whether to suppress merge detects. A node that is held off would answer them, and its ring would gather
+     * in vain.
+     */
     boolean isQuiet() {
         for (Outsider outsider : outsiders.values()) {
             if (outsider.isLooking && timers.nowNanos() < outsider.untilNanos) {
@@ -107,7 +122,7 @@ final class FailedMerges {
 
     // ------------------------------------------------------------------ gather
 
-    /** An operational ring begins to look for members. */
+    /** Resets the observations when an operational ring starts a gather. */
     void beginGather() {
         heard.clear();
         givenUp.clear();
@@ -116,22 +131,25 @@ final class FailedMerges {
         gatherBeganNanos = timers.nowNanos();
     }
 
-    /** How long ago that was, in ms. */
+    /** Returns the time since the gather began, in ms. */
     long gatherMillis() {
         return (timers.nowNanos() - gatherBeganNanos) / NANOS_PER_MS;
     }
 
-    /** The consensus timeout of this node was over without the other's agreement. */
+    /** Records that this node's consensus timeout expired without the other node's agreement. */
     void onGivenUp(int nodeId) {
         givenUp.add(nodeId);
     }
 
-    /** A node that this one had not given up has given up this one. */
+    /** Records that a node that this node had not evicted has listed this node as failed. */
     void onAccusedBy(int nodeId) {
         accusers.add(nodeId);
     }
 
-    /** A ring is about to be installed: proc still has all nodes that were met, members those of the ring before. */
+    /**
+     * Evaluates the gather just before a ring is installed. At this point {@code proc} still holds all nodes that were
+     * seen, and {@code members} those of the previous ring.
+     */
     void beforeInstall() {
         outsiders.values().removeIf(outsider -> timers.nowNanos() - outsider.untilNanos > FORGOTTEN_NANOS);
         NodeSet silent = new NodeSet();
@@ -141,9 +159,10 @@ final class FailedMerges {
                 (heard.contains(id) ? outside : silent).add(id);
             }
         }
-        // a member that died is silent, too, but after the first ring without it nobody names it any more
+        // A crashed member is silent too, but no node names it after the first ring without it.
         int[] strangers = silent.minus(ring.members);
-        // who is not heard costs a consensus timeout; what ends sooner has other causes, and is soon over
+        // An unreachable node costs a consensus timeout. A gather that ends sooner failed for another, short-lived
+        // reason.
         boolean isTimeout =
                 timers.nowNanos() - gatherBeganNanos >= ring.parameters.get(CONSENSUS_MS) * NANOS_PER_MS / 2;
         boolean isTold = false;
@@ -164,7 +183,10 @@ final class FailedMerges {
         }
     }
 
-    /** Returns whether the node has failed too often. One that was not heard here is counted for the log only. */
+    /**
+     * Counts a failure and returns whether the node has failed too often. A node that this node did not hear from is
+     * counted only for the log.
+     */
     private boolean count(int id, boolean isHeldOff, boolean isPairMine) {
         if (outsiders.size() >= MembJoin.MAX_PROCESSORS && !outsiders.containsKey(id)) {
             return false;
@@ -184,16 +206,16 @@ final class FailedMerges {
         String pair;
         if (strangers.length > 0) {
             pair = "This node and node " + NodeIds.join(strangers, " ")
-                    + " do not hear each other, though others hear both";
+                    + " cannot reach each other, although other nodes reach both";
         } else if (ring.newMembers.size() == 2) {
             int other = ring.newMembers.get(ring.newMembers.get(0) == ring.self ? 1 : 0);
             pair = "Node " + Integer.toUnsignedString(other) + " and node " + NodeIds.join(outside.toArray(), " ")
-                    + " do not hear each other, though this node hears both";
+                    + " cannot reach each other, although this node reaches both";
         } else {
             pair = "Node " + NodeIds.join(outside.toArray(), " ")
-                    + " and a member of this ring, which their logs name, do not hear each other, though this node"
-                    + " hears both";
+                    + " and a member of this ring (named in their logs) cannot reach each other, although this node"
+                    + " reaches both";
         }
-        log.warning("%s. Check the network between the two: they cannot be in one ring before it works.", pair);
+        log.warning("%s. Check the network between the two: they cannot join the same ring until it is fixed.", pair);
     }
 }

@@ -6,19 +6,23 @@ import static org.quorate.config.key.TotemKeys.WINDOW_SIZE;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * How many messages one visit of the token may send (spec 20 §5.2.1), and how a member makes the others send fewer.
+ * Computes how many messages may be sent during one token visit (spec 20 §5.2.1), and lets a member slow down the
+ * others.
  *
- * <p>The token counts what was sent in a rotation, and nobody sends beyond the window. A member that cannot take so much counts more
- * than it sent, so that only the part of the window that it can take is left. Every implementation of the ring obeys that, and the
- * token itself goes round as ever.
+ * <p>The token counts the messages sent in one rotation, and no member sends beyond the window. A member that cannot
+ * handle that many adds more to the count than it sent, so that only the part of the window that it can handle remains.
+ * Every Totem implementation obeys that count, and the token itself keeps rotating as usual.
  */
 final class FlowControl {
-    /** Through a closed window one packet of each member passes about this often: what else the ring carries must not stand still. */
+    /**
+     * The interval at which a closed window still lets about one packet per member through, so that other traffic on
+     * the ring does not stall.
+     */
     static final long PASSAGE_NANOS = 1_000_000_000;
 
     private final RingState ring;
 
-    /** What this member counted at its last visit beyond what it sent. */
+    /** The amount that this member added to the count at its last visit, beyond what it sent. */
     private int reserved;
 
     private int share;
@@ -29,10 +33,13 @@ final class FlowControl {
         this.ring = ring;
     }
 
-    /** All in unsigned arithmetic, as the peers count: a token with more than the window is no limit. */
+    /**
+     * Returns how many messages this visit may send. The arithmetic is unsigned, like that of the peers, so a token
+     * whose count exceeds the window imposes no limit.
+     */
     int allowance(OrfToken token, int backlog, long nowNanos) {
         if (ring.transmitted == 0) {
-            reserved = 0; // another ring
+            reserved = 0; // A new ring starts without a reservation.
         }
         share = share(nowNanos);
         int window = ring.parameters.get(WINDOW_SIZE);
@@ -52,7 +59,10 @@ final class FlowControl {
         return allowed;
     }
 
-    /** Of the allowance that retransmissions left, what new messages may take: this member is bound by what it asks of others. */
+    /**
+     * Returns how much of the allowance left after retransmissions may be used for new messages. This member obeys the
+     * limit that it imposes on the others.
+     */
     int forNewMessages(int allowed) {
         return isOpen() || Integer.compareUnsigned(allowed, share) <= 0 ? allowed : share;
     }
@@ -61,7 +71,7 @@ final class FlowControl {
         return share >= ring.parameters.get(WINDOW_SIZE);
     }
 
-    /** The part of the window that is left to each member. */
+    /** Returns the part of the window that is left to each member. */
     private int share(long nowNanos) {
         int window = ring.parameters.get(WINDOW_SIZE);
         if (ring.windowPercent >= 100 || ring.state != TotemState.OPERATIONAL || ring.waitingTransAck) {
@@ -72,7 +82,9 @@ final class FlowControl {
             return open;
         }
         if (passages == 0 && nowNanos - lastPassageNanos >= PASSAGE_NANOS) {
-            passages = ring.members.size(); // the room of one rotation goes to whoever comes first
+            passages =
+                    ring.members
+                            .size(); // The free slot in a rotation goes to the first member that has something to send.
             lastPassageNanos = nowNanos;
         }
         if (passages == 0) {
@@ -82,7 +94,7 @@ final class FlowControl {
         return 1;
     }
 
-    /** Counts what this visit sent into the token. */
+    /** Adds what this visit sent to the token's counters. */
     void account(OrfToken token, int sent) {
         int others = token.fcc - ring.transmitted;
         reserved = isOpen() ? 0 : reserve(token, others + sent);
@@ -92,7 +104,10 @@ final class FlowControl {
         ring.previousBacklog = ring.backlog;
     }
 
-    /** Retransmissions need room, too: without them the member that lacks a message would be declared failed. */
+    /**
+     * Returns how much of the window to reserve. It leaves room for retransmissions, because a member that lacks a
+     * message would otherwise be declared failed.
+     */
     private int reserve(OrfToken token, int counted) {
         int window = ring.parameters.get(WINDOW_SIZE);
         if (Integer.compareUnsigned(counted, window) > 0) {

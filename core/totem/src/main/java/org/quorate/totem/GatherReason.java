@@ -1,6 +1,6 @@
 package org.quorate.totem;
 
-/** Why GATHER was entered; with number and text of the log line (spec 20 §4.6). */
+/** The reason for entering GATHER, with the number and text that appear in the log (spec 20 §4.6). */
 enum GatherReason {
     CONSENSUS_TIMEOUT(0, "consensus timeout"),
     MISSING(1, "MISSING"),
@@ -19,11 +19,11 @@ enum GatherReason {
     JOIN_IN_RECOVERY(14, "join during recovery"),
     INTERFACE_CHANGE(15, "interface change"),
 
-    /** Quorate's own. */
-    MEMBER_DEPARTED(16, "a member is gone or silent"),
+    /** This reason and the following ones exist only in Quorate. */
+    MEMBER_DEPARTED(16, "a member has crashed or is unresponsive"),
     LEASE_EXPIRED(17, "the quorum lease expired"),
     TENTATIVE_GATHER_UNDONE(18, "the gather after an exit notice was undone"),
-    MINORITY_TIMEOUT(19, "no majority hears this node");
+    MINORITY_TIMEOUT(19, "this node cannot reach a majority");
 
     final int number;
     final String text;

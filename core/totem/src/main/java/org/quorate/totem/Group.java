@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 
 /** The two process groups in use on a ring (spec 20 §7.2). */
 public enum Group {
-    /** Messages of all services. */
+    /** Carries the messages of all services. */
     SERVICES("a"),
-    /** Messages of the synchronisation engine. */
+    /** Carries the messages of the synchronisation engine. */
     SYNC("sync");
 
     private final byte[] name;
@@ -15,7 +15,7 @@ public enum Group {
         this.name = name.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The name on the wire, a copy. */
+    /** Returns a copy of the group's name on the wire. */
     public byte[] nameBytes() {
         return name.clone();
     }

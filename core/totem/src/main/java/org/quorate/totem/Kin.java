@@ -5,8 +5,9 @@ import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * Whether all members are Quorate nodes that go by what they measure. They mark their joins in a byte that corosync sends as 0 and never
- * reads (docs/operating/speed.md). Only speed depends on it: a mark that is missed, or forged, does no harm.
+ * Detects whether all members are Quorate nodes that use adaptive loss recovery. Such nodes mark their joins in a byte
+ * that corosync sends as 0 and never reads (docs/operating/speed.md). Only performance depends on this, so a missed or
+ * forged mark does no harm.
  */
 final class Kin {
     private final RingState ring;
@@ -30,28 +31,34 @@ final class Kin {
         }
     }
 
-    /** Marks a new commit token if all members' joins were marked. Only a token with incarnations is sure to reach no older release. */
+    /**
+     * Marks a new commit token if the joins of all members were marked. Only a token with incarnations is guaranteed
+     * not to reach an older release.
+     */
     void addTo(CommitToken token) {
         if (token.incarnations.length > 0 && marked.isSuperset(token.addr)) {
             token.header.encapsulated = MembJoin.OF_QUORATE;
         }
     }
 
-    /** This node commits to the ring of the token, whose mark stands for the joins that this node has missed. */
+    /**
+     * Handles the commit token of the ring to which this node commits. The token's mark stands in for joins that this
+     * node has missed.
+     */
     void onCommit(CommitToken token) {
         if (token.incarnations.length > 0 && token.header.encapsulated == MembJoin.OF_QUORATE) {
             marked.addAll(token.addr);
         }
     }
 
-    /** Whether this is an installed ring of several such nodes, and of no other. */
+    /** Returns whether the installed ring has more than one member and all of them are marked. */
     boolean isWholeRing() {
         if (ring.state != TotemState.OPERATIONAL || below.repair() == null) {
             return false;
         }
         if (!judged.equals(ring.ringId)) {
             judged = ring.ringId;
-            // who has left may come back as something else
+            // The marks of nodes that have left are dropped, because they may return running other software.
             NodeSet strangers = new NodeSet();
             strangers.set(ring.members.minus(marked));
             marked.set(ring.members.minus(strangers));

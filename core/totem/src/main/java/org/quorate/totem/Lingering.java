@@ -7,17 +7,21 @@ import org.quorate.base.time.Timers;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * When a visit waits for more messages (docs/operating/speed.md). A client that sends its next message when the last has come back would wait a
- * rotation for each, in which nobody else has anything to send. It is off by default, because a node that is cut off while it
- * lingers delivers a whole chain of such messages to itself.
+ * Decides when a node keeps the token to wait for more messages (docs/operating/speed.md). A client that sends each
+ * message only after the previous one is delivered would otherwise wait one rotation per message, even if no other node
+ * has anything to send. This is off by default, because a node that is partitioned while it lingers delivers a whole
+ * chain of such messages to itself.
  */
 final class Lingering {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** More at a time come from a client that does not wait, and are better packed for a rotation. */
+    /**
+     * The largest batch of messages after which the token still lingers. Larger batches come from a client that does
+     * not wait, and are better packed over a rotation.
+     */
     private static final int MOST_MESSAGES = 8;
 
-    /** The next message is waited for this part of the whole time. */
+    /** The wait for the next message is the total linger time divided by this number. */
     private static final int PAUSES = 3;
 
     private final RingState ring;
@@ -29,13 +33,17 @@ final class Lingering {
     /** Whether a message is queued that must neither be sent during a linger nor start one. */
     private boolean hasExcluded;
 
-    /** Taken since packets were numbered last. */
+    /** The number of messages accepted since packets were last numbered. */
     private int messages;
 
     private int lastOwnSeq;
     private long lastOwnNanos = Long.MIN_VALUE / 2;
 
-    /** @param goOn called when there are messages, or none have come in time */
+    /**
+     * Creates the linger timer.
+     *
+     * @param goOn called when messages have arrived, or when none arrived in time
+     */
     Lingering(RingState ring, Timers timers, Runnable goOn) {
         this.ring = ring;
         this.timers = timers;
@@ -46,7 +54,9 @@ final class Lingering {
         return ring.parameters.get(TOKEN_LINGER_MS) * NANOS_PER_MS;
     }
 
-    /** At the start of a visit: whether the ring has carried nothing since this member's last packet, a moment ago. */
+    /**
+     * Starts a visit, and returns whether this member's last packet is recent and the ring has carried nothing since.
+     */
     boolean isOnlySender(OrfToken token) {
         endNanos = timers.nowNanos() + longestNanos();
         return token.seq == lastOwnSeq
@@ -58,12 +68,12 @@ final class Lingering {
     void onMessage() {
         messages++;
         if (isOn) {
-            // not at once: what comes with it shares the packet
+            // The timer defers sending to the next input, so that messages that arrive together share a packet.
             next.start(0);
         }
     }
 
-    /** A message that was just queued must wait for the token's next arrival. */
+    /** Makes the message that was just queued wait for the token's next arrival. */
     void exclude() {
         hasExcluded = true;
     }
@@ -72,16 +82,16 @@ final class Lingering {
         return hasExcluded;
     }
 
-    /** The token leaves, and no message is queued. */
+    /** Records that the token is leaving and no message is queued. */
     void onAllSent() {
         hasExcluded = false;
     }
 
     /**
-     * The visit has numbered what there was; returns whether it waits for more.
+     * Returns whether to wait for more messages, after the visit has numbered the queued ones.
      *
-     * @param packets how many that were
-     * @param mayWait whether all else allows it
+     * @param packets the number of packets that were numbered
+     * @param mayWait whether all other conditions allow waiting
      */
     boolean waits(OrfToken token, int packets, boolean mayWait) {
         long left = endNanos - timers.nowNanos();
@@ -97,7 +107,7 @@ final class Lingering {
         return isOn;
     }
 
-    /** The token is no longer of use. */
+    /** Stops lingering, because the kept token is obsolete. */
     void stop() {
         isOn = false;
         next.cancel();

@@ -1,9 +1,9 @@
 package org.quorate.totem;
 
 /**
- * Messages of this node to itself, waiting to be handled as inputs of their own: single node rings, the own vote in a consensus
- * and the release of the representative's own token depend on them (spec 20 §4.1). Bounded: a handler adds a few, and they are
- * handled before the next input.
+ * Queues this node's messages to itself, each of which is handled as a separate input. Single-node rings, the node's
+ * own vote in a consensus, and the release of the representative's own token depend on them (spec 20 §4.1). The queue
+ * is bounded: a handler adds only a few messages, and they are handled before the next input.
  */
 final class Loopback {
     private static final int BOUND = 64;
@@ -18,7 +18,7 @@ final class Loopback {
         return size == 0;
     }
 
-    /** False if the bound is reached. */
+    /** Adds a message, or returns false if the queue is full. */
     boolean add(byte[] buffer, int offset, int length) {
         if (size == BOUND - 1) {
             return false;
@@ -34,7 +34,7 @@ final class Loopback {
         return true;
     }
 
-    /** Takes the oldest message; its bytes stay valid until the queue has been filled once around. */
+    /** Removes and returns the oldest message. Its bytes stay valid until the queue wraps around to its slot. */
     byte[] takeFirst() {
         int slot = first;
         first = (first + 1) % BOUND;
@@ -43,7 +43,7 @@ final class Loopback {
         return messages[slot];
     }
 
-    /** Length of the message taken last. */
+    /** Returns the length of the message that was removed last. */
     int takenLength() {
         return takenLength;
     }

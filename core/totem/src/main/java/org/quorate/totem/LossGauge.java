@@ -3,19 +3,20 @@ package org.quorate.totem;
 import org.quorate.totem.wire.McastMessage;
 
 /**
- * How much the ring loses, and how large packets may be then (docs/operating/failures.md). A packet is sent again as a whole if one of its datagrams
- * is missing at one member: at 5 % loss only one in eleven of 64 KiB arrives. Each member chooses the size of its own packets.
+ * Estimates the ring's packet loss and derives the packet size from it (docs/operating/failures.md). A packet is
+ * retransmitted as a whole if one of its datagrams is missing at any member: at 5 % loss, only one 64 KiB packet in
+ * eleven arrives. Each member chooses the size of its own packets.
  */
 final class LossGauge {
-    /** Both counts are halved when one is beyond its bound, so that they tell of the recent past. */
+    /** Both counts are halved when either exceeds its limit, so that they reflect the recent past. */
     private static final int MOST_DATAGRAMS = 4096;
 
     private static final int MOST_LOSSES = 64;
 
-    /** Packets are to be so small that one of so many is sent again. */
+    /** Packets are sized so that about one in this many has to be retransmitted. */
     private static final int PACKETS_A_LOSS = 12;
 
-    /** One loss is no measure. */
+    /** The minimum number of losses for an estimate. A single loss means nothing. */
     private static final int FEWEST_LOSSES = 2;
 
     private final TotemTransport below;
@@ -26,7 +27,7 @@ final class LossGauge {
         this.below = below;
     }
 
-    /** A packet of so many bytes was sent or received for the first time. */
+    /** Counts a packet of this many bytes that was sent or received for the first time. */
     void onPacket(int bytes) {
         LossRepair repair = below.repair();
         if (repair != null) {
@@ -35,13 +36,13 @@ final class LossGauge {
         }
     }
 
-    /** A packet is asked for by this member, or sent again by any. */
+    /** Counts a packet that this member has requested or that any member has retransmitted. */
     void onLoss() {
         LossRepair repair = below.repair();
         if (repair != null) {
             losses++;
             forget();
-            // a link that is dead in one place may let the token pass
+            // The links are probed, because the token may still get through while one link is dead.
             repair.probe();
         }
     }
@@ -52,7 +53,7 @@ final class LossGauge {
         }
     }
 
-    /** Also every 1.5 s, so that a quiet ring forgets, too. */
+    /** Halves both counts. This also runs every 1.5 s, so that an idle ring forgets old losses too. */
     void age() {
         datagrams /= 2;
         losses /= 2;
@@ -62,7 +63,10 @@ final class LossGauge {
         return losses >= FEWEST_LOSSES && below.repair() != null;
     }
 
-    /** What a packet may have behind its header, in bytes; {@link Integer#MAX_VALUE} where nothing gets lost. */
+    /**
+     * Returns the maximum size of a packet without its header, in bytes, or {@link Integer#MAX_VALUE} if there is no
+     * loss.
+     */
     int packetBytes() {
         LossRepair repair = below.repair();
         if (repair == null || losses < FEWEST_LOSSES) {

@@ -12,17 +12,19 @@ import org.quorate.totem.queue.Sequence;
 import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
-/** Agreement on who is in the next ring: GATHER and COMMIT (spec 20 §4). */
+/** Implements the agreement on the members of the next ring: the GATHER and COMMIT states (spec 20 §4). */
 final class Membership {
     private static final int RING_SEQ_STEP = 4;
     private static final int NANOS_PER_MICRO = 1000;
 
-    /** In a gather of more nodes than this, a node's joins are a little apart, the more so the more nodes there are. */
+    /**
+     * In a gather of more nodes than this, a node spaces out its joins, with a gap that grows with the number of nodes.
+     */
     private static final int FEW_NODES = 8;
 
     private static final long JOIN_GAP_NANOS_A_NODE = 250_000;
 
-    /** After so many no join of an earlier gather is on its way any more. */
+    /** The number of join periods after which no join of an earlier gather is still in flight. */
     private static final int LATE_JOIN_PERIODS = 10;
 
     private final RingState ring;
@@ -38,7 +40,7 @@ final class Membership {
     private final Kin kin;
     private final MinorityTimeout minority;
 
-    /** By node, the ring sequence in its join that had this node's present sets. */
+    /** For each node whose join matched this node's current sets, the ring sequence in that join. */
     private final Map<Integer, Long> consents = new HashMap<>();
 
     private long lastJoinNanos = Long.MIN_VALUE / 2;
@@ -71,7 +73,7 @@ final class Membership {
         this.failedMerges = failedMerges;
     }
 
-    /** May be entered from any state, GATHER included (spec 20 §4.2). */
+    /** Enters GATHER. This is allowed from any state, including GATHER (spec 20 §4.2). */
     void enterGather(GatherReason reason) {
         if (ring.state == TotemState.OPERATIONAL) {
             failedMerges.beginGather();
@@ -98,7 +100,7 @@ final class Membership {
         }
     }
 
-    /** Takes note that the ring has been installed. */
+    /** Records that the ring has been installed. */
     void onInstalled() {
         minority.stop();
     }
@@ -110,7 +112,10 @@ final class Membership {
         enterGather(GatherReason.MEMBER_DEPARTED);
     }
 
-    /** If the gather is tentative, forgets its exit notices and begins the ordinary gather that the installed ring would begin now. */
+    /**
+     * If the gather is tentative, discards its exit notices and begins the ordinary gather that the installed ring
+     * would begin now.
+     */
     void undoTentativeGather() {
         if (ring.isTentative) {
             ring.isTentative = false;
@@ -121,14 +126,18 @@ final class Membership {
         }
     }
 
-    /** The original sleeps a random time here; a node that never blocks lets a timer send the join. */
+    /**
+     * Sends a join, possibly after a delay. corosync sleeps for a random time here; this node never blocks, so it uses
+     * a timer.
+     */
     private void sendJoinSoon() {
         int boundMs = ring.parameters.get(SEND_JOIN_MS);
         long earlyNanos = lastJoinNanos + ring.proc.size() * JOIN_GAP_NANOS_A_NODE - timers.nowNanos();
         if (boundMs > 0) {
             timers.startJoinDelay((long) random.nextInt(boundMs * 1000) * NANOS_PER_MICRO);
         } else if (earlyNanos > 0 && ring.proc.size() > FEW_NODES && below.repair() != null) {
-            // one join for each node that is heard of makes a million datagrams in a cold start of a hundred
+            // Sending one join per newly seen node would produce a million datagrams in a cold start of a hundred
+            // nodes.
             if (!isJoinHeldBack) {
                 isJoinHeldBack = true;
                 timers.startJoinDelay(earlyNanos);
@@ -138,14 +147,14 @@ final class Membership {
         }
     }
 
-    /** At once. */
+    /** Sends a join immediately. */
     void sendJoin() {
         lastJoinNanos = timers.nowNanos();
         isJoinHeldBack = false;
         outbox.sendJoin();
     }
 
-    /** The join timer expired. */
+    /** Resends the join when the join timer expires. */
     void repeatJoin() {
         if (ring.state == TotemState.GATHER || ring.state == TotemState.COMMIT) {
             sendJoinSoon();
@@ -157,7 +166,7 @@ final class Membership {
         }
     }
 
-    /** Adds a node met by chance and gathers. */
+    /** Adds a newly seen node to the proc set and enters GATHER. */
     void gatherWith(int nodeId, GatherReason reason) {
         ring.proc.add(nodeId);
         enterGather(reason);
@@ -165,14 +174,14 @@ final class Membership {
 
     // ------------------------------------------------------------------ joins
 
-    /** Whether a join tells an operational ring nothing (spec 20 §4.7). */
+    /** Returns whether an operational ring can ignore the join (spec 20 §4.7). */
     boolean isIgnorable(MembJoin join) {
         RingId installed = ring.isTentative ? ring.oldRingId : ring.ringId;
         return NodeIds.contains(join.failedList, ring.self)
                 || (ring.members.contains(join.systemFrom) && join.ringSeq < installed.seq());
     }
 
-    /** Spec 20 §4.7, process_join, in OPERATIONAL and GATHER. */
+    /** Handles a join in OPERATIONAL or GATHER (spec 20 §4.7, process_join). */
     void processJoin(MembJoin join) {
         noteLeave(join);
         minority.onHeard(join.systemFrom);
@@ -200,7 +209,10 @@ final class Membership {
         }
     }
 
-    /** A join of a member of the ring being formed: it knows better, so the forming is broken off (spec 20 §4.6). */
+    /**
+     * Handles a join from a member of the ring that is being formed. That member has newer information, so the
+     * formation is aborted (spec 20 §4.6).
+     */
     void processJoinWhileForming(MembJoin join) {
         noteLeave(join);
         if (!hasMySets(join) && tellsNews(join)) {
@@ -209,9 +221,9 @@ final class Membership {
     }
 
     /**
-     * Whether a member of the ring being formed has gone on to other members since it agreed, and so will not take the commit token. The
-     * original waits a token timeout for it. While a node's ring sequence stays the same its sets only grow, so a join with more in it is the
-     * later one, in whatever order they came.
+     * Returns whether a member of the ring being formed has moved on to a different membership since it agreed, and so
+     * will not accept the commit token. corosync waits a token timeout in this case. While a node's ring sequence stays
+     * the same, its sets only grow, so the join with the larger sets is the later one, in whatever order they arrived.
      */
     boolean withdrawsConsent(MembJoin join) {
         Long agreedAt = consents.get(join.systemFrom);
@@ -231,8 +243,8 @@ final class Membership {
         if (!ring.leavers.add(leaver)) {
             log.warning("Cannot set LEAVE nodeid=%s", Integer.toUnsignedString(leaver));
         }
-        // A gather takes a leave message of any age, as corosync's does. Only one of this ring proves that the member
-        // has exited.
+        // A gather accepts a leave message of any age, as in corosync. Only one for the current ring proves that the
+        // member has exited.
         if (ring.members.contains(leaver) && join.ringSeq == ring.oldRingId.seq()) {
             ring.exited.add(leaver);
         }
@@ -251,11 +263,11 @@ final class Membership {
     }
 
     /**
-     * Takes over what a join tells. The failed list of a processor outside my ring counts for nothing, so its news may change
-     * nothing here; the original gathers anew all the same, and two processors that list different failed ones, neither of the
-     * other's ring, then answer each other's joins without end, and neither's consensus timeout ever expires.
+     * Merges the sets of a join into this node's. The failed list of a node outside this ring is ignored, so its join
+     * may change nothing. corosync restarts the gather regardless. Two nodes from different rings with different failed
+     * lists then answer each other's joins forever, and neither consensus timeout ever expires.
      *
-     * @return whether my sets grew
+     * @return whether this node's sets grew
      */
     private boolean merge(MembJoin join) {
         int before = ring.proc.size() + ring.failed.size();
@@ -270,9 +282,10 @@ final class Membership {
     }
 
     /**
-     * Whether to take the failed list of a processor outside my ring after all: it leaves most of those who gather together, more than my ring
-     * has, and comes too late to be one of an earlier gather. Else a node that hears two sides which do not hear each other is given up by both, or stays with the
-     * smaller one, and makes the larger one gather for ever (spec 20 §4.11).
+     * Returns whether to accept the failed list of a node outside this ring after all. That is the case if the proposed
+     * ring has most of the gathering nodes, is larger than this node's ring, and the join is too late to belong to an
+     * earlier gather. Otherwise, a node that reaches two sides that cannot reach each other is evicted by both or stays
+     * with the smaller one, and keeps the larger one gathering forever (spec 20 §4.11).
      */
     private boolean speaksForMost(MembJoin join) {
         long lateMs = Math.min(
@@ -283,7 +296,7 @@ final class Membership {
                 && agreedBy(join).length > Math.max(ring.proc.size() / 2, ring.members.size());
     }
 
-    /** The members of the ring that a join asks for. */
+    /** Returns the members of the ring that a join proposes. */
     private static int[] agreedBy(MembJoin join) {
         NodeSet proc = new NodeSet();
         proc.addAll(join.procList);
@@ -294,11 +307,11 @@ final class Membership {
 
     // -------------------------------------------------------------- consensus
 
-    /** Spec 20 §4.8. */
+    /** Handles the expiry of the consensus timeout (spec 20 §4.8). */
     void consensusExpired() {
         stats.consensusTimeouts++;
         if (isAgreed()) {
-            // the commit token never came: wait for it as for a lost token
+            // The commit token never arrived, so it is awaited like a lost token.
             ring.consensus.setOnly(ring.self);
             timers.startTokenLoss();
             return;
@@ -312,7 +325,7 @@ final class Membership {
         enterGather(GatherReason.CONSENSUS_TIMEOUT);
     }
 
-    /** Whether every processor not failed has sent the sets I have (spec 20 §4.4). */
+    /** Returns whether every node that has not failed has sent the same sets as this node's (spec 20 §4.4). */
     private boolean isAgreed() {
         int[] tokenMembers = tokenMembers();
         for (int id : tokenMembers) {
@@ -334,7 +347,10 @@ final class Membership {
 
     // ----------------------------------------------------------------- commit
 
-    /** I could not receive and said so: the others have agreed to go on without me, I go on alone (spec 20 §4.7). */
+    /**
+     * Forms a ring of this node alone. This happens when it has declared that it fails to receive and the others have
+     * agreed to continue without it (spec 20 §4.7).
+     */
     private void formSingleton() {
         ring.failedToReceive = false;
         ring.proc.setOnly(ring.self);
@@ -342,7 +358,10 @@ final class Membership {
         createCommitToken();
     }
 
-    /** Goes on alone at once. No join can draw this node back into its old ring first, because the commit token is made in the same input. */
+    /**
+     * Forms a single-node ring immediately. No join can pull this node back into its old ring first, because the commit
+     * token is created in the same input.
+     */
     void isolate() {
         ring.isTentative = false;
         ring.proc.setOnly(ring.self);
@@ -360,7 +379,10 @@ final class Membership {
         enterCommit(token);
     }
 
-    /** Whether a commit token forms the ring I agreed to, and it is my turn to fill it. */
+    /**
+     * Returns whether a commit token forms the ring that this node agreed to, and it is this node's turn to fill in its
+     * entry.
+     */
     boolean isAcceptable(CommitToken token) {
         NodeSet agreed = new NodeSet();
         agreed.addAll(tokenMembers());
@@ -370,7 +392,7 @@ final class Membership {
                 && token.addr[token.membIndex] == ring.self;
     }
 
-    /** Fills my entry, makes the new ring seq durable and passes the token on (spec 20 §4.2). */
+    /** Fills in this node's entry, persists the new ring sequence and passes the token on (spec 20 §4.2). */
     void enterCommit(CommitToken token) {
         if (isJoinHeldBack) {
             sendJoin();
@@ -402,13 +424,13 @@ final class Membership {
         ring.backlog = 0;
         outbox.sendCommitToken(token);
         timers.startTokenRetransmit();
-        // A representative that cannot send gets this far, too, and must not keep its quorum longer for that.
+        // A representative that cannot send also gets this far, and must not keep its quorum longer because of that.
         if (!ring.isTentative) {
             timers.startTokenLoss();
         }
     }
 
-    /** Spec 20 §4.5. */
+    /** Fills in this node's entry of the commit token (spec 20 §4.5). */
     private void fill(CommitToken token) {
         ring.newMembers.set(token.addr);
         int index = token.membIndex;
@@ -423,7 +445,10 @@ final class Membership {
         token.membIndex++;
     }
 
-    /** Whoever of my old ring has less than another has not received all, whatever it believes. */
+    /**
+     * Clears the received flag of every member of this node's old ring whose aru is below another's. Such a member is
+     * missing messages, whatever it reported.
+     */
     private static void clearFlagsBelowHighestAru(CommitToken token, int last) {
         RingId old = token.entries[last].ringId;
         int high = token.entries[last].aru;

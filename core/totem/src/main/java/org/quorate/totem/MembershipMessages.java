@@ -10,7 +10,7 @@ import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 import org.quorate.totem.wire.MergeDetect;
 
-/** Decides what a message that can change the membership means in the state that the node is in (spec 20 §4.6). */
+/** Handles the messages that can change the membership, according to the node's current state (spec 20 §4.6). */
 final class MembershipMessages {
     private static final long NANOS_PER_MS = 1_000_000;
 
@@ -54,7 +54,7 @@ final class MembershipMessages {
         this.log = log;
     }
 
-    /** An ordered message of another ring has come from this node. */
+    /** Handles an ordered message that this sender sent in another ring. */
     void onForeignMcast(int sender) {
         if (sender == 0) {
             stats.rxMsgDropped++;
@@ -101,9 +101,10 @@ final class MembershipMessages {
     }
 
     /**
-     * Whether traffic of another ring counts. A node outside of the ring undoes a tentative gather, as it would have made the installed
-     * ring gather. The successor of the exited process does not: the notice has emptied knet's duplicate window, so it is heard sooner
-     * than without one, and would start the consensus timeout sooner.
+     * Returns whether traffic from another ring should be handled. Traffic from a node outside the ring undoes a
+     * tentative gather, because it would have made the installed ring gather. Traffic from the successor of the exited
+     * process does not: the notice has cleared knet's duplicate window, so that traffic gets through sooner than
+     * without a notice, and would start the consensus timeout too early.
      */
     private boolean passesTentativeGather(int sender) {
         if (ring.isTentative && admits(sender) && !ring.members.contains(sender)) {
@@ -174,8 +175,9 @@ final class MembershipMessages {
     }
 
     /**
-     * Tries to form a ring of all other members. If one of them is cut off at the same time, that fails, and must leave no trace: an earlier
-     * consensus timeout would evict that member while it still has quorum, and a later one would let it keep quorum longer.
+     * Tries to form a ring of all remaining members. If one of them is partitioned at the same time, the attempt fails
+     * and must have no effect on timing: an earlier consensus timeout would evict that member while it still has
+     * quorum, and a later one would let it keep quorum for longer.
      */
     private void onExitNotice(MembJoin notice) {
         int nodeId = notice.systemFrom;
@@ -187,13 +189,16 @@ final class MembershipMessages {
             log.departure(EventCode.NODE_CRASHED, nodeId, "has exited, as its machine reports");
             membership.gatherTentatively(nodeId);
         }
-        // Another member's join may have brought the news first.
+        // Another member's join may have reported the exit first.
         if (ring.failed.contains(nodeId)) {
             ring.exited.add(nodeId);
         }
     }
 
-    /** An ordinary gather ignores such a join, which would not have been sent without the notice. Its own joins undo the sender's gather. */
+    /**
+     * Handles a join of a tentative gather. An ordinary gather ignores it, because it would not have been sent without
+     * the notice, and the ordinary gather's own joins undo the sender's tentative one.
+     */
     private void onTentativeJoin(MembJoin join) {
         if (mayGatherTentatively() && exitNotices.isFromMember(join)) {
             if (!ring.failed.isSuperset(join.failedList)) {
@@ -215,8 +220,9 @@ final class MembershipMessages {
     }
 
     /**
-     * Whether this sender's traffic of another ring can make the ring gather. A node that has hardly answered a ping for a consensus timeout
-     * cannot. The merge would fail, and could interrupt the synchronization in which a minority learns that it has lost quorum.
+     * Returns whether this sender's traffic from another ring may start a gather. It may not if the sender has answered
+     * hardly any pings for a consensus timeout. The merge would fail, and could interrupt the synchronization in which
+     * a minority learns that it has lost quorum.
      */
     private boolean admits(int sender) {
         long sinceNanos = timers.nowNanos() - ring.parameters.get(CONSENSUS_MS) * NANOS_PER_MS;
@@ -224,11 +230,12 @@ final class MembershipMessages {
     }
 
     /**
-     * Whether processors outside the ring can make it gather: not before all members have installed it, and where the ring before
-     * hardly lived, not in its first join period. Joins sent while those rings were being formed may still be on their way, with
-     * failed lists that no longer hold; a gather that meets one excludes its sender at once, and then rings part and form forever,
-     * as fast as the network carries joins. A member that is interrupted in RECOVERY each time tells its stale failed list
-     * likewise. Nothing is lost by waiting: joins are repeated after a join period, traffic and merge detects go on.
+     * Returns whether nodes outside the ring may start a gather. They may not until all members have installed the
+     * ring. If the previous ring was short-lived, they also may not during the first join period. Joins that were sent
+     * while those rings were forming may still be in flight, with outdated failed lists. A gather that receives one
+     * evicts its sender at once, and rings then split and re-form forever, as fast as the network carries joins. A
+     * member that is interrupted in RECOVERY each time spreads its stale failed list in the same way. Waiting loses
+     * nothing: joins are repeated after a join period, and traffic and merge detects continue.
      */
     private boolean admitsOutsiders() {
         return ring.isInstalledByAll
@@ -240,7 +247,10 @@ final class MembershipMessages {
         return ring.newMembers.contains(join.systemFrom) && join.ringSeq >= ring.ringId.seq();
     }
 
-    /** What no correct node sends: it could make the ring sequence wrap or bring a node 0 into the ring. */
+    /**
+     * Returns false for joins that no correct node sends, and that could make the ring sequence wrap or bring node id 0
+     * into the ring.
+     */
     private static boolean isPlausible(MembJoin join) {
         return join.systemFrom != 0
                 && join.ringSeq >= 0

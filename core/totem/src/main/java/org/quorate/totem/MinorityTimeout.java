@@ -8,12 +8,15 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Ends the ring of a minority that the other nodes hardly hear (docs/operating/failures.md#links).
+ * Ends the ring of a minority whose packets hardly reach the other nodes (docs/operating/failures.md#links). From the
+ * minority's point of view, those nodes are "deaf".
  *
- * <p>Repeated pings keep the links to these deaf nodes up, so the minority receives their joins and waits for a commit token. They evict it after
- * one consensus timeout, but it would report its old quorum for a token timeout longer. This timeout is as long as theirs, and nothing restarts it.
+ * <p>Repeated pings keep the links to the deaf nodes up, so the minority receives their joins and waits for a commit
+ * token. They evict it after one consensus timeout, but it would report its old quorum for one more token timeout. This
+ * timeout is as long as theirs, and nothing restarts it.
  *
- * <p>Only a side without a majority of the votes acts on it. A majority that evicted sooner could overtake the other side.
+ * <p>Only a side without a majority of the votes acts on it. A majority that evicted sooner could get ahead of the
+ * other side.
  */
 final class MinorityTimeout {
     private static final long NANOS_PER_MS = 1_000_000;
@@ -25,12 +28,19 @@ final class MinorityTimeout {
     private final Consumer<int[]> evict;
     private final Timer timer;
 
-    /** The nodes that have taken part in forming the next ring while they missed pings. One that agrees and then stalls is not among them. */
+    /**
+     * The nodes that have taken part in forming the next ring while they missed pings. A node that agrees and then
+     * stalls is not included.
+     */
     private final NodeSet heardWhileDeaf = new NodeSet();
 
     private long startedNanos;
 
-    /** @param evict gets the nodes that the next ring is to be formed without */
+    /**
+     * Creates the timeout.
+     *
+     * @param evict receives the nodes to exclude from the next ring
+     */
     MinorityTimeout(RingState ring, Timers timers, TotemTransport below, TotemListener above, Consumer<int[]> evict) {
         this.ring = ring;
         this.timers = timers;
@@ -40,7 +50,7 @@ final class MinorityTimeout {
         this.timer = timers.create("minority", this::onExpiry);
     }
 
-    /** Takes note of the start of the consensus timeout. */
+    /** Starts this timeout together with the consensus timeout, unless it is already running. */
     void startIfIdle() {
         if (!timer.isArmed() && below.tellsDeafness()) {
             startedNanos = timers.nowNanos();
@@ -48,21 +58,21 @@ final class MinorityTimeout {
         }
     }
 
-    /** Takes note of a node's join, or of a commit token that names it. */
+    /** Records a node's join, or a commit token that names the node. */
     void onHeard(int nodeId) {
         if (nodeId != ring.self && ring.proc.contains(nodeId) && below.isDeafSince(nodeId, timers.nowNanos())) {
             heardWhileDeaf.add(nodeId);
         }
     }
 
-    /** Takes note that a ring has been installed, or that this node has left. */
+    /** Cancels the timeout, because a ring has been installed or this node has left. */
     void stop() {
         timer.cancel();
         heardWhileDeaf.clear();
     }
 
     private void onExpiry() {
-        // Otherwise the gather is the same as with corosync, and is left to its timeouts.
+        // Unless a deaf node took part, the gather is the same as in corosync, and is left to its usual timeouts.
         boolean hasMetDeafNode = Arrays.stream(heardWhileDeaf.toArray()).anyMatch(this::isDeaf);
         int[] candidates = ring.proc.minus(ring.failed);
         int[] deaf = Arrays.stream(candidates).filter(this::isDeaf).toArray();

@@ -3,7 +3,7 @@ package org.quorate.totem;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Lists of node ids, which are unsigned. */
+/** Provides helpers for arrays of node ids, which are unsigned. */
 final class NodeIds {
     private NodeIds() {}
 
@@ -20,7 +20,7 @@ final class NodeIds {
         return false;
     }
 
-    /** A copy in ascending order. */
+    /** Returns a copy in ascending order. */
     static int[] sorted(int[] ids) {
         return Arrays.stream(ids)
                 .mapToObj(Integer::valueOf)

@@ -3,7 +3,7 @@ package org.quorate.totem;
 import java.util.Arrays;
 import org.quorate.totem.wire.MembJoin;
 
-/** Node ids in the order met, each once (spec 20 §3). At most 384: whatever would exceed that is refused. */
+/** A set of node ids in insertion order (spec 20 §3). It holds at most 384 ids and refuses any more. */
 final class NodeSet {
     private int[] ids = new int[8];
     private int size;
@@ -33,7 +33,7 @@ final class NodeSet {
         return -1;
     }
 
-    /** Appends an id that is not there yet; false if there is no room. */
+    /** Adds an id unless it is present. Returns false if the set is full. */
     boolean add(int id) {
         if (contains(id)) {
             return true;
@@ -76,12 +76,14 @@ final class NodeSet {
         ids[0] = id;
     }
 
-    /** As sets equal to a list that may hold duplicates. */
+    /**
+     * Returns whether the list has the same length as this set and only ids from it. The list may contain duplicates.
+     */
     boolean equalsSet(int[] list) {
         return list.length == size && containsAll(list);
     }
 
-    /** Whether a list names nobody new; a longer list is never a subset (spec 20 §4.7). */
+    /** Returns whether the list has only ids from this set. A longer list never counts as a subset (spec 20 §4.7). */
     boolean isSuperset(int[] list) {
         return list.length <= size && containsAll(list);
     }
@@ -95,7 +97,7 @@ final class NodeSet {
         return true;
     }
 
-    /** The ids that are not in the other set, in this set's order. */
+    /** Returns the ids that are not in the other set, in this set's order. */
     int[] minus(NodeSet other) {
         int[] rest = new int[size];
         int count = 0;
@@ -111,7 +113,7 @@ final class NodeSet {
         return Arrays.copyOf(ids, size);
     }
 
-    /** Room for a union with this list. */
+    /** Returns whether the union with this list would fit. */
     boolean hasRoomFor(int[] list) {
         int missing = 0;
         for (int id : list) {

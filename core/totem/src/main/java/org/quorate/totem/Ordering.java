@@ -11,7 +11,10 @@ import org.quorate.totem.queue.SortQueue;
 import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.McastMessage;
 
-/** Received messages by number: storing, the aru, delivery in order, release (spec 20 §5.5). */
+/**
+ * Stores received messages by sequence number, maintains the aru, delivers the messages in order, and frees them (spec
+ * 20 §5.5).
+ */
 final class Ordering {
     private final RingState ring;
     private final TotemLog log;
@@ -47,15 +50,15 @@ final class Ordering {
         return recovery;
     }
 
-    /** The queue in which messages of the current ring are numbered. */
+    /** Returns the queue that holds the messages of the current ring. */
     SortQueue current() {
         return ring.state == TotemState.RECOVERY ? recovery : regular;
     }
 
     /**
-     * Keeps a received message of the current ring, unless it is known or out of the window.
+     * Stores a received message of the current ring, unless it is a duplicate or outside the window.
      *
-     * @return whether it is kept
+     * @return whether it was stored
      */
     boolean store(McastMessage header, byte[] buffer, int offset, int length) {
         SortQueue queue = current();
@@ -71,7 +74,7 @@ final class Ordering {
         return isNew;
     }
 
-    /** Raises my aru over what is there without a gap. */
+    /** Advances this node's aru over the messages that are present without a gap. */
     void advanceAru() {
         SortQueue queue = current();
         while (ring.aru != ring.highSeqReceived && queue.contains(ring.aru + 1)) {
@@ -79,7 +82,10 @@ final class Ordering {
         }
     }
 
-    /** While the ring is operational, delivers nothing after this number until {@link #stopWithholding}. Recovery delivers all. */
+    /**
+     * Suspends delivery after this number until {@link #stopWithholding}. This applies only while the ring is
+     * operational; recovery delivers everything.
+     */
     void withholdAfter(int seq) {
         isWithholding = true;
         lastDeliverable = seq;
@@ -93,7 +99,7 @@ final class Ordering {
         return isWithholding && ring.state == TotemState.OPERATIONAL && ring.highDelivered == lastDeliverable;
     }
 
-    /** Delivers what is next in order up to and including {@code end}, stopping at the first hole. */
+    /** Delivers the next messages in order, up to and including {@code end}, and stops at the first gap. */
     void deliver(int end) {
         if (log.isTrace()) {
             log.trace("Delivering %x to %x", ring.highDelivered, end);
@@ -109,8 +115,8 @@ final class Ordering {
     }
 
     /**
-     * Delivers what is left of the old ring in the transitional configuration: holes are skipped, and so are messages of nodes
-     * that do not come along, which may depend on what is missing.
+     * Delivers the rest of the old ring's messages in the transitional configuration. Gaps are skipped, and so are the
+     * messages of nodes that are not in the new ring, because they may depend on the missing ones.
      */
     void deliverRemaining(int end) {
         while (isBefore(end) && regular.isInRange(ring.highDelivered + 1)) {
@@ -141,7 +147,7 @@ final class Ordering {
                 message.length - McastMessage.HEADER_BYTES);
     }
 
-    /** Frees messages everybody has (spec 20 §5.1 step 5). */
+    /** Frees the messages that all members have received (spec 20 §5.1 step 5). */
     void release(int upTo) {
         if (Sequence.lt(ring.lastReleased, upTo)) {
             if (log.isTrace()) {
@@ -152,7 +158,10 @@ final class Ordering {
         }
     }
 
-    /** The queue of the installed ring becomes the regular one; what is left of the old ring goes (spec 20 §5.6 step 10). */
+    /**
+     * Makes the queue of the newly installed ring the regular one, and discards what is left of the old ring (spec 20
+     * §5.6 step 10).
+     */
     void installRecoveryQueue() {
         SortQueue old = regular;
         regular = recovery;
@@ -160,7 +169,10 @@ final class Ordering {
         recovery.clear(ring.seqOrigin);
     }
 
-    /** Highest number present up to the highest received, the ring's origin if there is none (spec 20 §5.6 step 11). */
+    /**
+     * Returns the highest number that is present, up to the highest received, or the ring's origin if there is none
+     * (spec 20 §5.6 step 11).
+     */
     int highestPresent() {
         int seq = ring.highSeqReceived;
         while (seq != ring.seqOrigin && regular.isInRange(seq) && !regular.contains(seq)) {
@@ -169,7 +181,7 @@ final class Ordering {
         return seq;
     }
 
-    /** After each input. */
+    /** Checks the cheap invariants. It runs after each input. */
     void check() {
         if (ring.state == TotemState.OPERATIONAL) {
             int kept = ring.highDelivered + 1 - regular.head();
@@ -180,7 +192,7 @@ final class Ordering {
     void audit() {
         SortQueue queue = current();
         for (int seq = ring.aru; queue.isInRange(seq) && seq != ring.seqOrigin; seq--) {
-            require(queue.contains(seq), "every message up to the aru is there until it is freed", this);
+            require(queue.contains(seq), "every message up to the aru is stored until it is freed", this);
         }
         require(!queue.contains(ring.aru + 1), "the aru is as high as it can be", this);
     }

@@ -11,8 +11,8 @@ import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Sends: to the others through the transport, to this node through the loopback queue. Keeps the last token of either kind as it
- * was sent, for retransmission.
+ * Sends totem messages to the other nodes through the transport, and to this node through the loopback queue. It keeps
+ * the last ORF or commit token, as sent, for retransmission.
  */
 final class Outbox {
     private final RingState ring;
@@ -42,12 +42,12 @@ final class Outbox {
         observer = newObserver;
     }
 
-    /** What is done whenever a token has left for another member. */
+    /** Sets the action that runs whenever a token has been sent to another member. */
     void afterToken(Runnable action) {
         afterToken = action;
     }
 
-    /** The current sets to all, this node included (spec 20 §4.3). */
+    /** Sends a join with the current sets to all nodes, including this one (spec 20 §4.3). */
     void sendJoin() {
         MembJoin join = new MembJoin();
         join.header.nodeId = ring.self;
@@ -62,7 +62,10 @@ final class Outbox {
         sendJoin(join);
     }
 
-    /** This node goes: the failed list has it last, the proc list no more (spec 20 §2.6). */
+    /**
+     * Sends a leave message, in which this node is last in the failed list and missing from the proc list (spec 20
+     * §2.6).
+     */
     void sendLeave() {
         MembJoin leave = new MembJoin();
         leave.header.nodeId = 0;
@@ -106,7 +109,10 @@ final class Outbox {
         echo(scratch, length);
     }
 
-    /** Numbers a message and sends it; the caller has put it in the sort queue, which stands for its echo. */
+    /**
+     * Numbers a message and sends it. No loopback copy is needed, because the caller has already put it into the sort
+     * queue.
+     */
     void sendNew(MessageBuffer message, int seq) {
         mcast.decode(message.bytes, message.offset, message.length, Endian.LITTLE);
         mcast.seq = seq;
@@ -117,7 +123,7 @@ final class Outbox {
         sendAgain(message);
     }
 
-    /** Sends a stored message as it is. */
+    /** Sends a stored message unchanged. */
     void sendAgain(MessageBuffer message) {
         observer.onSend(message.bytes, message.offset, message.length);
         below.multicast(message.bytes, message.offset, message.length);
@@ -142,7 +148,7 @@ final class Outbox {
         sendStoredToken();
     }
 
-    /** The last token built, be it for the first time or again. */
+    /** Sends the most recently built token, either for the first time or as a retransmission. */
     void sendStoredToken() {
         if (storedTokenLength == 0) {
             return;
@@ -158,7 +164,7 @@ final class Outbox {
         }
     }
 
-    /** In case it was lost; the next member gets it once. */
+    /** Resends the token in case it was lost. The next member still sees it only once. */
     void repeatStoredToken(LossRepair repair) {
         if (hasStoredTokenLeft) {
             repair.repeat(storedTokenTarget, storedToken, 0, storedTokenLength);

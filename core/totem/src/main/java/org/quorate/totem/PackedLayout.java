@@ -3,12 +3,13 @@ package org.quorate.totem;
 import org.quorate.base.wire.Endian;
 
 /**
- * The packet of messages inside an mcast, and the group header at the front of each message (spec 20 §7.1, §7.2).
+ * Defines the layout of the packed messages inside an mcast, and of the group header at the front of each
+ * message (spec 20 §7.1, §7.2).
  *
  * <pre>
  * packet   0 u16 version 0
  *          2 u16 type 0
- *          4 u8  fragmented     0, or the number with which the last part goes on
+ *          4 u8  fragmented     0, or the fragment number under which the last part continues
  *          5 u8  continuation   0, or the number of the packet whose last part the first one continues
  *          6 u16 msg_count n
  *          8 n × u16 msg_len, then the parts
@@ -17,15 +18,15 @@ import org.quorate.base.wire.Endian;
  * </pre>
  */
 public final class PackedLayout {
-    /** Bytes before the lengths. */
+    /** The number of bytes before the part lengths. */
     public static final int FIXED_BYTES = 8;
-    /** Bytes before the lengths of the group names. */
+    /** The number of bytes before the lengths of the group names. */
     public static final int GROUP_COUNT_BYTES = 2;
 
-    /** Most groups one message names. */
+    /** The maximum number of groups that one message can name. */
     public static final int MAX_GROUPS = 32;
 
-    /** Where the names begin in a message to one group. */
+    /** The offset of the name in a message to a single group. */
     static final int GROUP_NAMES_AT = 4;
 
     static final int MAX_GROUP_HEADER_BYTES = 8;
@@ -40,7 +41,7 @@ public final class PackedLayout {
 
     private PackedLayout() {}
 
-    /** The header of a message to one group, shared: not to be written. */
+    /** Returns the header of a message to a single group. The array is shared and must not be modified. */
     static byte[] groupHeader(Group group) {
         return switch (group) {
             case SERVICES -> SERVICES_HEADER;
@@ -68,27 +69,27 @@ public final class PackedLayout {
         }
     }
 
-    /** The number with which the last part goes on, 0 if it is whole. */
+    /** Returns the fragment number under which the last part continues, or 0 if that part is complete. */
     public static int fragmented(byte[] buffer, int offset) {
         return Endian.getU8(buffer, offset + FRAGMENTED_AT);
     }
 
-    /** The number of the packet whose last part the first one continues, 0 if it begins a message. */
+    /** Returns the fragment number that the first part continues, or 0 if that part begins a message. */
     public static int continuation(byte[] buffer, int offset) {
         return Endian.getU8(buffer, offset + CONTINUATION_AT);
     }
 
-    /** How many parts there are. */
+    /** Returns the number of parts. */
     public static int count(byte[] buffer, int offset, Endian order) {
         return order.getU16(buffer, offset + COUNT_AT);
     }
 
-    /** Bytes of one part. */
+    /** Returns the length of one part, in bytes. */
     public static int partLength(byte[] buffer, int offset, int part, Endian order) {
         return order.getU16(buffer, offset + LENGTHS_AT + 2 * part);
     }
 
-    /** Whether a group name of {@code length} bytes is this group's. */
+    /** Returns whether the group name of {@code length} bytes is that of the given group. */
     public static boolean isName(Group group, byte[] buffer, int offset, int length) {
         if (length != group.nameLength()) {
             return false;

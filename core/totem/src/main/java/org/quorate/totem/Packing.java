@@ -7,8 +7,8 @@ import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.McastMessage;
 
 /**
- * Puts small messages together into one packet and cuts large ones up (spec 20 §7.4). The packet grows behind room for its
- * headers, which are written in front of it when it is complete, so a byte of a message is copied once.
+ * Packs small messages into one packet and fragments large ones (spec 20 §7.4). A packet is built behind space reserved
+ * for its headers, which are written when it is complete, so each byte of a message is copied only once.
  */
 final class Packing {
     private static final int OWN_HEADERS_TWICE = 2 * McastMessage.HEADER_BYTES;
@@ -19,7 +19,7 @@ final class Packing {
     private static final int RESERVED_SLOTS = 2;
     private static final int RESERVED_AT_START = 1;
 
-    /** Slots are counted as if a packet carried this much less than it does (spec 20 §7.5). */
+    /** Slots are counted as if a packet carried this many bytes less than it does (spec 20 §7.5). */
     private static final int RESERVATION_MARGIN = 24;
 
     private final RingState ring;
@@ -41,7 +41,11 @@ final class Packing {
     private int continuation;
     private int nextFragment = 1;
 
-    /** @param configured as for {@link #setMtu} */
+    /**
+     * Creates a packer.
+     *
+     * @param configured the MTU, as for {@link #setMtu}
+     */
     Packing(int configured, RingState ring, MessagePool pool, SendQueues queues, SrpStats stats, LossGauge losses) {
         this.losses = losses;
         this.ring = ring;
@@ -52,17 +56,17 @@ final class Packing {
         this.queueSlots = 4 * Assembly.MAX_APPLICATION_MESSAGE / netMtu;
     }
 
-    /** Bytes of a packet in one message, for a configured MTU (spec 20 §7.3). */
+    /** Returns the packet size, in bytes, for a configured MTU (spec 20 §7.3). */
     static int effectiveMtu(int configured) {
         return Math.clamp((long) configured - OWN_HEADERS_TWICE, MIN_NET_MTU, MAX_NET_MTU);
     }
 
-    /** The next packet is cut to this size. */
+    /** Sets the MTU, which takes effect with the next packet. */
     void setMtu(int configured) {
         netMtu = effectiveMtu(configured);
     }
 
-    /** Of a packet that is not cut smaller for losses. */
+    /** Returns the size of a packet that has not been reduced because of loss. */
     int fullPacketBytes() {
         return netMtu;
     }
@@ -77,12 +81,12 @@ final class Packing {
         return bytes / (netMtu - RESERVATION_MARGIN) + 1;
     }
 
-    /** Whether a message of this many bytes would be taken. */
+    /** Returns whether a message of this many bytes would be accepted. */
     boolean hasRoomFor(int bytes) {
         return available() >= slots(bytes + PackedLayout.MAX_GROUP_HEADER_BYTES);
     }
 
-    /** How full the queue is, in percent (spec 20 §7.5). */
+    /** Returns how full the queue is, in percent (spec 20 §7.5). */
     int fillPercent() {
         return 100 - (available() - RESERVED_AT_START) * 100 / queueSlots;
     }
@@ -93,12 +97,12 @@ final class Packing {
 
     // ------------------------------------------------------------------- send
 
-    /** Takes a message, or says that there is no room. */
+    /** Accepts a message, or returns false if there is no room. */
     boolean send(Group group, byte[] header, byte[] payload, int offset, int length) {
         byte[] groupHeader = PackedLayout.groupHeader(group);
         long total = (long) groupHeader.length + header.length + length;
         if (total > Assembly.MAX_APPLICATION_MESSAGE + Assembly.MAX_PACKET) {
-            throw new IllegalArgumentException("a message of " + total + " bytes can never be sent");
+            throw new IllegalArgumentException("a message of " + total + " bytes exceeds the maximum message size");
         }
         if (available() < slots((int) total + 2 * parts)) {
             return false;
@@ -117,13 +121,16 @@ final class Packing {
         return true;
     }
 
-    /** Adds one piece of a message; the last one completes it. Whole if it fits, else in as many packets as it takes. */
+    /**
+     * Appends one piece of a message; the last piece completes it. A piece that does not fit is spread over as many
+     * packets as necessary.
+     */
     private void append(byte[] piece, int offset, int length, boolean last) {
         int done = 0;
         while (done < length) {
             MessageBuffer target = openPacket();
             int max = packetLimit - 2 * (parts + 1);
-            // the whole length counts, even if a part of it is sent already (spec 20 §7.4)
+            // The whole length counts, even if part of the piece has already been sent (spec 20 §7.4).
             if (length + size < max - 2) {
                 copy(piece, offset + done, length - done, target);
                 nextFragment = 1;
@@ -162,19 +169,22 @@ final class Packing {
         return open;
     }
 
-    /** The token is here: what is in the packet goes, if there is a slot for it. */
+    /** Queues the partly filled packet if there is a free slot. It is called when the token arrives. */
     void flush() {
         if (parts > 0 && queues.used() < queueSlots - 1) {
             emit(0);
         }
     }
 
-    /** Whether no message waits in a partly filled packet. */
+    /** Returns whether no message is waiting in a partly filled packet. */
     boolean isEmpty() {
         return parts == 0;
     }
 
-    /** Another queue is used from now on: what is in the packet belongs to the one before, slot or not. */
+    /**
+     * Queues the partly filled packet before another queue comes into use. It belongs in the current queue, whether or
+     * not there is a free slot.
+     */
     void flushBeforeSwitch() {
         if (parts > 0) {
             emit(0);
@@ -204,7 +214,9 @@ final class Packing {
         partLengths[0] = 0;
     }
 
-    /** A small message must not keep a large buffer for as long as it is stored. */
+    /**
+     * Copies a small packet into a smaller buffer, so that it does not tie up a large one for as long as it is stored.
+     */
     private MessageBuffer rightSized(MessageBuffer full) {
         if (full.length > full.bytes.length / 4) {
             return full;

@@ -7,9 +7,10 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Knows whether this process was stopped for a while: then the joins that piled up meanwhile describe a past that the others have
- * left. The evidence is the node's own schedule, a timer that expires late. The original infers it from the age of a timestamp
- * that entering OPERATIONAL keeps from being renewed, and loses joins when rings form fast (spec 20 §10.3).
+ * Detects whether this process was paused for a while, in which case the joins that piled up in the meantime are out of
+ * date. The evidence is a timer of this node that expires late. corosync infers a pause from the age of a timestamp,
+ * which is not refreshed when it enters OPERATIONAL, and so it loses joins when rings form in quick succession (spec 20
+ * §10.3).
  */
 final class PauseDetector {
     private static final long NANOS_PER_MS = 1_000_000;
@@ -45,15 +46,15 @@ final class PauseDetector {
     }
 
     /**
-     * Whether a join that is handled now was received during a pause. The backlog is gone within half a join period; a join that
-     * is not stale is repeated after a whole one.
+     * Returns whether a join that is handled now was received during a pause. The backlog is drained within half a join
+     * period, and a join that is not stale is repeated after a whole one.
      */
     boolean isStaleInput() {
         check();
         return timers.nowNanos() < staleUntilNanos;
     }
 
-    /** The length of the pause in ms the first time it is asked for, then 0. */
+    /** Returns the length of the pause in ms on the first call after it, and 0 on later calls. */
     long takePauseMs() {
         if (reported) {
             return 0;
@@ -62,7 +63,7 @@ final class PauseDetector {
         return pauseNanos / NANOS_PER_MS;
     }
 
-    /** The schedule is broken when more than half a token timeout lies between two beats. */
+    /** Records a pause if more than half a token timeout has passed between two beats. */
     private void check() {
         long gap = timers.nowNanos() - dueNanos + tokenNanos() / BEATS_PER_TOKEN;
         if (gap > tokenNanos() / 2 && timers.nowNanos() >= staleUntilNanos) {

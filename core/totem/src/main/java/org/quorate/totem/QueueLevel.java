@@ -1,6 +1,6 @@
 package org.quorate.totem;
 
-/** How full the queue of messages to send is, with the numbers the IPC layer knows (spec 20 §7.5). */
+/** The fill level of the send queue, with the values that the IPC layer uses (spec 20 §7.5). */
 public enum QueueLevel {
     LOW,
     GOOD,
@@ -14,7 +14,7 @@ public enum QueueLevel {
     private static final int HIGH_BELOW = 70;
     private static final int CRITICAL_FROM = 75;
 
-    /** The level for a fill in percent; in the gaps between the bands the level stays. */
+    /** Returns the level for a fill percentage. In the gaps between the bands, the level does not change. */
     QueueLevel next(int percent) {
         if (percent >= CRITICAL_FROM) {
             return CRITICAL;

@@ -18,8 +18,8 @@ import org.quorate.totem.wire.OrfToken;
 import org.quorate.totem.wire.Verdict;
 
 /**
- * From the complete commit token to the installed ring: exchange of old-ring messages, then the configuration change (spec 20
- * §5.3, §5.4, §5.6, §5.7).
+ * Implements the RECOVERY state, from the complete commit token to the installed ring: exchanges the old ring's
+ * messages and then delivers the configuration change (spec 20 §5.3, §5.4, §5.6, §5.7).
  */
 final class Recovery {
     private static final int CLEAN_VISITS_TO_INSTALL = 2;
@@ -79,7 +79,7 @@ final class Recovery {
 
     // ----------------------------------------------------------------- entry
 
-    /** The commit token came back complete (spec 20 §5.3). */
+    /** Enters RECOVERY when the commit token has come back complete (spec 20 §5.3). */
     void enter(CommitToken token) {
         log.debug("entering RECOVERY state.");
         ring.orfTokenDiscard = false;
@@ -129,7 +129,7 @@ final class Recovery {
         }
     }
 
-    /** Whether a member that comes along from my old ring misses messages. */
+    /** Returns whether a member that comes from this node's old ring is missing messages. */
     private boolean isAnybodyMissing(CommitToken token) {
         for (int i = 0; i < token.addr.length; i++) {
             if (ring.transMembers.contains(token.addr[i]) && token.entries[i].receivedFlag == 0) {
@@ -139,7 +139,10 @@ final class Recovery {
         return false;
     }
 
-    /** Queues every old message above the lowest aru; every member does, duplicates are resolved when they are recovered. */
+    /**
+     * Queues every old message above the lowest aru. Every member does this, and duplicates are dropped when the
+     * messages are recovered.
+     */
     private int originate(CommitToken token) {
         int low = ring.oldHighSeqReceived;
         for (int i = 0; i < token.addr.length; i++) {
@@ -179,8 +182,8 @@ final class Recovery {
     }
 
     /**
-     * Everything the recovery counts starts at 0. The original keeps the visit counts of a recovery that was broken off and can
-     * turn operational at once while the others wait for ever (spec 20 §5.4, remedy 1).
+     * Resets all counters of the recovery. corosync keeps the visit counts of an aborted recovery, and can become
+     * operational at once while the others wait forever (spec 20 §5.4, remedy 1).
      */
     private void resetCounters() {
         ring.aru = ring.seqOrigin;
@@ -198,8 +201,9 @@ final class Recovery {
     // ----------------------------------------------------------------- visits
 
     /**
-     * The representative's commit token came round a second time: all members are in RECOVERY, the token may start. Its retransmit
-     * flag is always up, so that counts left over in a real corosync node are reset (spec 20 §5.4, remedy 2).
+     * Sends the first ORF token. The representative does this when its commit token has come around a second time, so
+     * all members are in RECOVERY. The token's retransmit flag is always set, so that leftover counts in a corosync
+     * node are reset (spec 20 §5.4, remedy 2).
      */
     void sendInitialToken() {
         ring.originatedOrfToken = true;
@@ -215,7 +219,7 @@ final class Recovery {
     }
 
     /**
-     * Spec 20 §5.4, at each token.
+     * Advances the recovery at each token visit (spec 20 §5.4).
      *
      * @return whether this visit ends the recovery
      */
@@ -254,9 +258,9 @@ final class Recovery {
         return true;
     }
 
-    // ------------------------------------------------------------ broken off
+    // ---------------------------------------------------------------- aborting
 
-    /** The recovery failed: the obligations of the old ring stand as before (spec 20 §4.2). */
+    /** Aborts the recovery after a token loss. The old ring's messages still have to be recovered (spec 20 §4.2). */
     void onTokenLoss() {
         breakOff();
         membership.enterGather(GatherReason.TOKEN_LOST_IN_RECOVERY);
@@ -271,9 +275,9 @@ final class Recovery {
     }
 
     /**
-     * A plain message of the ring I am still recovering: a member went operational without me, and nobody will ever send what I
-     * wait for. Form the ring again, after a while that grows with each repetition so that the roles do not just change
-     * (spec 20 §5.4, remedy 3).
+     * Handles an unencapsulated message of the ring that this node is still recovering. It shows that a member has
+     * become operational without this node, so the awaited messages will never be sent. The ring is formed again after
+     * a delay that grows with each repetition, so that the nodes do not simply swap roles (spec 20 §5.4, remedy 3).
      */
     void onDivergence() {
         if (timers.isDivergenceArmed()) {
@@ -288,7 +292,7 @@ final class Recovery {
 
     // ----------------------------------------------------------- installation
 
-    /** The new configuration, in the order of extended virtual synchrony (spec 20 §5.6). */
+    /** Installs the new configuration, in the order that extended virtual synchrony requires (spec 20 §5.6). */
     void enterOperational() {
         ring.checkMembership();
         ring.originatedOrfToken = false;
@@ -362,7 +366,7 @@ final class Recovery {
         }
     }
 
-    /** Unpacks the old-ring messages that came in the new ring into the queue of the old one (spec 20 §5.7). */
+    /** Unpacks the old ring's messages that arrived in the new ring into the old ring's queue (spec 20 §5.7). */
     private void recoverMessages() {
         log.debug("recovery to regular %x-%x", ring.seqOrigin + 1, ring.aru);
         if (Integer.compareUnsigned(ring.aru - ring.seqOrigin, SortQueue.WINDOW) >= 0) {

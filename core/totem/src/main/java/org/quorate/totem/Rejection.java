@@ -3,11 +3,11 @@ package org.quorate.totem;
 import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.MessageType;
 
-/** The words for messages that are not acceptable (spec 20 §9.3). */
+/** Provides the log texts for invalid messages (spec 20 §9.3). */
 final class Rejection {
     private Rejection() {}
 
-    /** Who sends something that begins like this. */
+    /** Guesses from the first two bytes which software sent a message. */
     static String probableSender(byte[] buffer, int offset) {
         int first = Endian.getU8(buffer, offset);
         int second = Endian.getU8(buffer, offset + 1);
@@ -26,7 +26,7 @@ final class Rejection {
         return "encrypted Kronosnet/Corosync 2.0/2.1/1.x/OpenAIS or unknown";
     }
 
-    /** The line for counts that cannot be. */
+    /** Returns the log template for a message with an impossible count. */
     static String corruption(MessageType type) {
         return switch (type) {
             case ORF_TOKEN -> "Received %s message rtr_entries is corrupted...  ignoring.";

@@ -5,7 +5,10 @@ import org.quorate.base.log.EventData;
 import org.quorate.base.time.Timers;
 import org.quorate.totem.wire.OrfToken;
 
-/** The log's "Retransmit List". A ring that goes on at full speed through losses would write thousands a second. */
+/**
+ * Logs the "Retransmit List" lines, with a rate limit. A ring that keeps running at full speed under loss would
+ * otherwise write thousands per second.
+ */
 final class RetransmitLines {
     private static final long INTERVAL_NANOS = 1_000_000_000;
 
@@ -21,7 +24,7 @@ final class RetransmitLines {
         this.log = log;
     }
 
-    /** The token has requests. */
+    /** Logs the token's retransmit requests. */
     void tell(OrfToken token) {
         log.debug("Retransmit List %d", token.requestCount());
         if (below.repair() != null && timers.nowNanos() < nextNanos) {

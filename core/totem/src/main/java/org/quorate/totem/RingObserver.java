@@ -3,22 +3,22 @@ package org.quorate.totem;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * Sees the packets of the ring protocol as this node sends and delivers them, for checkers and recordings. Must change nothing;
- * bytes are valid only during a call and have the layout of spec 20 §2.
+ * Observes the packets of the ring protocol as this node sends and delivers them, for checkers and recordings. It must
+ * have no side effects on the ring. The bytes are valid only during a call and have the layout of spec 20 §2.
  */
 public interface RingObserver {
-    /** Sees nothing. */
+    /** An observer that ignores everything. */
     RingObserver NONE = new RingObserver() {};
 
-    /** A packet goes to the network, to one member or to all, for the first time or again. */
+    /** Reports a packet that is sent or retransmitted, to one member or to all. */
     default void onSend(byte[] packet, int offset, int length) {}
 
-    /** A join or a leave has arrived, before it is judged. */
+    /** Reports a received join or leave message, before it is evaluated. */
     default void onJoinReceived(MembJoin join) {}
 
-    /** An ordered packet is delivered; the messages that end in it follow. */
+    /** Reports the delivery of an ordered packet. The messages that end in it are delivered next. */
     default void onDeliver(byte[] packet, int offset, int length) {}
 
-    /** A configuration is delivered, in order with the packets. */
+    /** Reports the delivery of a configuration, in order with the packets. */
     default void onConfigurationChange(ConfigurationChange change) {}
 }

@@ -8,129 +8,147 @@ import org.quorate.config.TotemParameters;
 import org.quorate.totem.queue.Sequence;
 
 /**
- * The variables of the ring protocol (spec 20 §3) under the names of the literature. One instance is shared by the classes that
- * each handle one part of the protocol; it has no behaviour beyond questions about itself.
+ * Holds the variables of the ring protocol (spec 20 §3), under the names used in the literature. One instance is shared
+ * by the classes that each handle one part of the protocol. It has no behaviour other than queries and invariant
+ * checks.
  */
 final class RingState {
-    /** This node. */
+    /** The id of this node. */
     final int self;
 
-    /** The number before the first message of a ring: 0, but for tests of the wrap. */
+    /** The sequence number before the first message of a ring. It is 0, except in tests of the wraparound. */
     int seqOrigin;
 
     /** Identifies this process in its joins and in its exit notice; 0 if it takes no part in {@link ExitNotices}. */
     long incarnation;
 
-    /** Replaced by a reload. */
+    /** The totem parameters, which a reload replaces. */
     TotemParameters parameters;
-    /** OPERATIONAL before the start, too, though there is no ring. */
+    /** The protocol state. It is also OPERATIONAL before the start, although there is no ring yet. */
     TotemState state = TotemState.OPERATIONAL;
 
-    /** The interface is up: before, nothing is sent and nothing received. */
+    /** Whether the interface is up. Until then, nothing is sent or received. */
     boolean started;
 
-    /** A leave was sent: everything received from now on is ignored, the echo of the leave above all (spec 20 §4.9). */
+    /**
+     * Whether a leave message was sent. Everything received afterwards is ignored, above all the loopback copy of that
+     * message (spec 20 §4.9).
+     */
     boolean left;
 
-    /** The token has come round since the ring was installed, so that every member has installed it. */
+    /**
+     * Whether the token has come around since the ring was installed, which shows that every member has installed it.
+     */
     boolean isInstalledByAll = true;
 
     /**
-     * This GATHER or COMMIT has no cause but exit notices. It has no timeout of its own: the token timeout of the installed ring runs on,
-     * and whatever would have made that ring gather undoes it (docs/operating/failures.md#crashed).
+     * Whether the current GATHER or COMMIT was caused only by exit notices. It then has no timeout of its own: the
+     * token timeout of the installed ring keeps running, and anything that would have made that ring gather undoes it
+     * (docs/operating/failures.md#crashed).
      */
     boolean isTentative;
 
-    /** When the ring was installed; long ago before the first one, half the range so that differences do not wrap. */
+    /**
+     * The time at which the ring was installed. It starts far in the past, but at only half the range, so that
+     * differences do not overflow.
+     */
     long installedNanos = Long.MIN_VALUE / 2;
 
-    /** The ring before this one lived less than a join period. */
+    /** Whether the previous ring lasted less than a join period. */
     boolean isFormedAgainAtOnce;
 
-    /** Changes at COMMIT entry, so it may name a ring that is never installed. */
+    /** The current ring id. It changes on entering COMMIT, so it may name a ring that is never installed. */
     RingId ringId;
 
     /** The ring of the last installed regular configuration. */
     RingId oldRingId = RingId.NONE;
 
-    /** Highest ring seq heard of. */
+    /** The highest ring sequence seen so far. */
     long highestRingSeq;
 
-    /** All processors met since the last ring was installed, its members included. */
+    /** All nodes seen since the last ring was installed, including its members. */
     final NodeSet proc = new NodeSet();
-    /** Those that are not to be in the next ring. */
+    /** The nodes that are excluded from the next ring. */
     final NodeSet failed = new NodeSet();
-    /** Those whose last join had the same proc and failed as this node. */
+    /** The nodes whose last join had the same proc and failed sets as this node. */
     final NodeSet consensus = new NodeSet();
 
     /** The installed regular membership. */
     final NodeSet members = new NodeSet();
 
-    /** Of the ring being formed, from COMMIT on. */
+    /** The members of the ring being formed, valid from COMMIT on. */
     final NodeSet newMembers = new NodeSet();
 
-    /** Members that come with this node from its old ring. */
+    /** The members that move from the old ring to the new one together with this node. */
     final NodeSet transMembers = new NodeSet();
 
-    /** Members whose remaining old messages must be delivered. */
+    /** The members whose remaining messages from the old ring must be delivered. */
     final NodeSet deliverMembers = new NodeSet();
 
-    /** Nodes whose leave message was seen. */
+    /** The nodes whose leave message was received. */
     final NodeSet leavers = new NodeSet();
 
-    /** Members whose process is known to have exited, by an exit notice or a leave message that is no replay. */
+    /**
+     * The members whose process is known to have exited, from an exit notice or from a leave message that is not a
+     * replay.
+     */
     final NodeSet exited = new NodeSet();
 
-    /** All received up to: no message is missing here up to this number. */
+    /** The "all received up to" number: this node has every message up to it. */
     int aru;
-    /** The highest number received or sent. */
+    /** The highest sequence number received or sent. */
     int highSeqReceived;
-    /** The number handed up last; of the old ring until a new one is installed. */
+    /** The sequence number delivered last. It refers to the old ring until a new one is installed. */
     int highDelivered;
-    /** The token's aru at the last visit: all members have what two visits in a row cover. */
+    /**
+     * The token's aru at the last visit. All members have the messages that the aru covered at two consecutive visits.
+     */
     int lastAru;
-    /** Messages up to this number are freed. */
+    /** The sequence number up to which messages have been freed. */
     int lastReleased;
-    /** The count of the last token that was taken, by which its copies are known; -1 in a new ring. */
+    /** The token sequence of the last accepted token, used to detect duplicates; -1 in a new ring. */
     int lastTokenSeq = -1;
-    /** The highest message number that the last token had. */
+    /** The highest message sequence number in the last token. */
     int lastSeq;
-    /** Tokens in a row without a new message. */
+    /** The number of consecutive tokens without a new message. */
     int seqUnchanged;
-    /** The ring is idle, so its representative keeps the token for a while. */
+    /** Whether the ring is idle, so that its representative holds the token for a while. */
     boolean tokenHeld;
-    /** Visits in a row at which some member kept the token's aru where it was. */
+    /** The number of consecutive visits at which some member kept the token's aru from advancing. */
     int aruCount;
-    /** This node was that member for too long, and has put itself among the failed. */
+    /** Whether this node held back the aru for too long and has added itself to the failed set. */
     boolean failedToReceive;
-    /** Nothing of the old ring is missing here. */
+    /** Whether this node has all messages of the old ring. */
     boolean receivedAll = true;
 
-    /** What this node counted into the token at the last visit (spec 20 §5.2.1). */
+    /** The amount that this node added to the token's flow control count at the last visit (spec 20 §5.2.1). */
     int transmitted;
 
-    /** Packets that waited at the previous visit. */
+    /** The number of packets that were queued at the previous visit. */
     int previousBacklog;
-    /** Packets that wait at this visit. */
+    /** The number of packets that are queued at this visit. */
     int backlog;
 
-    /** How much of the window this member can take, in percent. */
+    /** The share of the window that this member can handle, in percent. */
     int windowPercent = 100;
 
-    /** The regular queue holds messages of {@link #oldRingId}, counted by the next two. */
+    /** Whether the regular queue holds messages of {@link #oldRingId}, which the next two fields describe. */
     boolean oldRingStateSaved;
 
-    /** {@link #aru} of the old ring. */
+    /** The {@link #aru} of the old ring. */
     int oldAru;
-    /** {@link #highSeqReceived} of the old ring. */
+    /** The {@link #highSeqReceived} of the old ring. */
     int oldHighSeqReceived;
 
-    /** Tokens are dropped, from GATHER until RECOVERY. */
+    /** Whether ORF tokens are dropped, as they are from GATHER until RECOVERY. */
     boolean orfTokenDiscard;
-    /** As the representative, this node has sent the first token of the ring in RECOVERY. */
+    /** Whether this node, as the representative, has sent the ring's first token in RECOVERY. */
     boolean originatedOrfToken;
 
-    /** A configuration change is being synchronised: the trans queue sends (spec 20 §7.7). */
+    /**
+     * Whether the services are synchronising after a configuration change, so that the transitional queue is used for
+     * sending (spec 20 §7.7).
+     */
     boolean waitingTransAck = true;
 
     RingState(int self, TotemParameters parameters, RingId ringId) {
@@ -148,7 +166,7 @@ final class RingState {
         return seq == ringId.seq() && rep == ringId.rep();
     }
 
-    /** The node after this one in the ring being used or formed. */
+    /** Returns the node after this one in the ring that is in use or being formed. */
     int nextMember() {
         NodeSet ring = state == TotemState.OPERATIONAL ? members : newMembers;
         int index = ring.indexOf(self);
@@ -157,16 +175,16 @@ final class RingState {
 
     // ---- invariants
 
-    /** After each input. */
+    /** Checks the cheap invariants. It runs after each input. */
     void check() {
-        require(ringId.seq() <= highestRingSeq, "no ring is newer than the newest heard of", this);
+        require(ringId.seq() <= highestRingSeq, "the ring sequence does not exceed the highest one seen", this);
         boolean isAgreeing = state == TotemState.GATHER || state == TotemState.COMMIT;
         require(orfTokenDiscard == isAgreeing, "tokens are dropped in GATHER and COMMIT, and only there", this);
         if (state == TotemState.OPERATIONAL) {
-            require(!oldRingStateSaved, "an installed ring owes nothing to the old one", this);
+            require(!oldRingStateSaved, "an installed ring has no saved state of the old ring", this);
             require(
                     failed.isEmpty() && proc.size() == members.size(),
-                    "an installed ring knows only its members",
+                    "an installed ring has no failed nodes, and only its members in the proc set",
                     this);
         } else if (state != TotemState.GATHER) {
             require(oldRingStateSaved, "the old ring's state is kept while a new one is formed", this);
@@ -174,16 +192,22 @@ final class RingState {
         }
     }
 
-    /** Before the layers above hear of a new ring. */
+    /** Checks a new ring's membership before it is delivered to the layers above. */
     void checkMembership() {
         require(newMembers.contains(self), "a node is in its own ring", this);
         int[] along = transMembers.toArray();
-        require(members.isSuperset(along) && newMembers.isSuperset(along), "who comes along is in both rings", this);
+        require(
+                members.isSuperset(along) && newMembers.isSuperset(along),
+                "transitional members are in both the old and the new ring",
+                this);
     }
 
     void audit() {
-        require(proc.contains(self), "a node counts itself", this);
-        require(!failed.contains(self) || failedToReceive, "a node gives itself up only if it fails to receive", this);
+        require(proc.contains(self), "a node is in its own proc set", this);
+        require(
+                !failed.contains(self) || failedToReceive,
+                "a node is in its own failed set only if it fails to receive",
+                this);
         require(Sequence.lte(aru, highSeqReceived), "the aru covers only what was received", this);
         if (state == TotemState.OPERATIONAL) {
             int[] ids = members.toArray();
@@ -193,7 +217,7 @@ final class RingState {
                     this);
             require(
                     Arrays.equals(ids, NodeIds.sorted(members.toArray())) && ids[0] == ringId.rep(),
-                    "members ascend from the representative",
+                    "members are in ascending order, starting with the representative",
                     this);
             require(Sequence.lte(highDelivered, aru), "nothing is delivered beyond a gap", this);
         } else if (state != TotemState.GATHER) {

@@ -11,12 +11,15 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 import org.quorate.config.TotemParameters;
 
-/** The timers of the ring (spec 20 §9.1). Periods are read when a timer is started, so a changed one counts from then on. */
+/**
+ * Holds the timers of the ring (spec 20 §9.1). A period is read when its timer is started, so a changed value applies
+ * from the next start.
+ */
 final class RingTimers {
     private static final long NANOS_PER_MS = 1_000_000;
     private static final int STATISTICS_MS = 1500;
 
-    /** What happens when they expire. */
+    /** The callbacks for expired timers. */
     interface Expiries {
         void onTokenLoss();
 
@@ -55,7 +58,7 @@ final class RingTimers {
     private final Timer divergence;
     private final Timer statistics;
 
-    /** When the token timeout expires. */
+    /** The time at which the token timeout expires. */
     private long tokenDeadlineNanos;
 
     RingTimers(Timers timers, RingState ring, Expiries expiries) {
@@ -74,7 +77,7 @@ final class RingTimers {
         statistics = timers.create("ring statistics", expiries::onStatistics);
     }
 
-    /** The time of the present input. */
+    /** Returns the time of the current input. */
     long nowNanos() {
         return timers.nowNanos();
     }
@@ -87,7 +90,7 @@ final class RingTimers {
         timer.start(ms * NANOS_PER_MS);
     }
 
-    /** Token loss and, with it, the warning. */
+    /** Starts the token loss timer and the token warning timer. */
     void startTokenLoss() {
         start(tokenLoss, parameters().get(TOKEN_MS));
         tokenDeadlineNanos = nowNanos() + parameters().get(TOKEN_MS) * NANOS_PER_MS;
@@ -137,7 +140,7 @@ final class RingTimers {
         start(consensus, parameters().get(CONSENSUS_MS));
     }
 
-    /** Whether the token timeout has expired, even if its timer has not run yet. */
+    /** Returns whether the token timeout has expired, even if its timer has not run yet. */
     boolean isTokenOverdue() {
         return nowNanos() >= tokenDeadlineNanos;
     }
@@ -168,14 +171,17 @@ final class RingTimers {
         start(statistics, STATISTICS_MS);
     }
 
-    /** Entering GATHER (spec 20 §4.2): no token is expected any more, so none can be late, held or heard. */
+    /**
+     * Stops the token timers on entering GATHER (spec 20 §4.2). No token is expected any more, so none can be late or
+     * held.
+     */
     void stopTokenTimers() {
         stopAllButTokenLoss();
         tokenLoss.cancel();
         heartbeat.cancel();
     }
 
-    /** Entering a tentative gather: the two timers that find a lost token run on. */
+    /** Stops the token timers on entering a tentative gather, except the two that detect a lost token. */
     void stopAllButTokenLoss() {
         tokenRetransmit.cancel();
         tokenWarning.cancel();
@@ -184,7 +190,7 @@ final class RingTimers {
         divergence.cancel();
     }
 
-    /** Entering COMMIT. */
+    /** Stops the gather timers on entering COMMIT. */
     void stopGatherTimers() {
         join.cancel();
         joinDelay.cancel();

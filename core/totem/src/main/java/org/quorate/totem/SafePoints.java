@@ -5,9 +5,9 @@ import org.quorate.base.RingId;
 import org.quorate.totem.queue.Sequence;
 
 /**
- * Work that waits until every member has received what was delivered here before: Totem's safe delivery (Amir et al., "The Totem
- * Single-Ring Ordering and Membership Protocol", 1995), which the original does not offer, for the few decisions that must not run
- * ahead of a member that lacks the message they rest on.
+ * Defers actions until every member has received what was delivered here before them. This is Totem's safe delivery
+ * (Amir et al., "The Totem Single-Ring Ordering and Membership Protocol", 1995), which corosync does not offer. It
+ * serves the few decisions that must not get ahead of a member that lacks the message on which they depend.
  */
 final class SafePoints {
     private record Waiting(RingId ringId, int seq, Runnable action) {}
@@ -19,13 +19,19 @@ final class SafePoints {
         this.ring = ring;
     }
 
-    /** Runs the action in a token visit to come, before anything is sent in it; never if this node leaves before. */
+    /**
+     * Runs the action in a later token visit, before anything is sent in that visit. The action never runs if this node
+     * leaves first.
+     */
     void await(Runnable action) {
         RingId delivering = ring.state == TotemState.OPERATIONAL ? ring.ringId : RingId.NONE;
         waiting.add(new Waiting(delivering, ring.highDelivered, action));
     }
 
-    /** The token is here, and what all have was released. */
+    /**
+     * Runs the actions that have become safe. It is called at each token visit, after the messages that all members
+     * have were freed.
+     */
     void onVisit() {
         while (!waiting.isEmpty() && isSafe(waiting.element())) {
             waiting.remove().action.run();
@@ -33,8 +39,8 @@ final class SafePoints {
     }
 
     /**
-     * Of an older ring: members that came along have recovered its messages, and delivered them once all have installed the new
-     * ring.
+     * Returns whether an action may run. For an action from an older ring, it is enough that all members have installed
+     * the new ring: those that came from the old one have recovered and delivered its messages by then.
      */
     private boolean isSafe(Waiting first) {
         return ring.state == TotemState.OPERATIONAL

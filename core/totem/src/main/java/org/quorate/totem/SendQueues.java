@@ -6,14 +6,15 @@ import org.quorate.totem.queue.SendQueue;
 import org.quorate.totem.wire.McastMessage;
 
 /**
- * What waits for the token: ordinary messages, those of a synchronisation, and in recovery old-ring messages (spec 20 §7.7).
+ * Holds the packets that wait for the token: regular messages, synchronisation messages and, in recovery, the old
+ * ring's messages (spec 20 §7.7).
  *
- * <p>A message of several packets must not be interrupted by packets of the other queue, or receivers lose it. Whole packets that
- * are left of a synchronisation go out at the next packet boundary after its end; the original would keep them until the next
- * one.
+ * <p>A message of several packets must not be interleaved with packets from the other queue, or the receivers lose it.
+ * Complete packets that are left over from a synchronisation are sent at the next packet boundary after its end;
+ * corosync would keep them until the next synchronisation.
  */
 final class SendQueues {
-    /** The weight of a packet that was packed for the full size. Those that were cut smaller share slots. */
+    /** The weight of a packet that was packed for the full size. Packets of reduced size share slots. */
     static final int SLOT_WEIGHT = 1024;
 
     private static final int FRAGMENTED_AT = McastMessage.HEADER_BYTES + 4;
@@ -26,7 +27,10 @@ final class SendQueues {
     private boolean insideRegularMessage;
     private boolean insideTransMessage;
 
-    /** The rest of a message whose beginning went out during a synchronisation: nobody could join it to that now. */
+    /**
+     * Whether the transitional queue starts with the rest of a message whose beginning was sent during a
+     * synchronisation. No receiver could reassemble that message now.
+     */
     private boolean transStuck;
 
     private Runnable flush = () -> {};
@@ -39,7 +43,9 @@ final class SendQueues {
         retransmit = new SendQueue(pool);
     }
 
-    /** What empties a partly filled packet into the queue in use, before another one is used. */
+    /**
+     * Sets the action that flushes a partly filled packet into the current queue before another queue comes into use.
+     */
     void onSwitch(Runnable flushPacket) {
         flush = flushPacket;
     }
@@ -48,7 +54,7 @@ final class SendQueues {
         return retransmit;
     }
 
-    /** Slots used of the queue that takes new messages. */
+    /** Returns the number of used slots in the queue that accepts new messages. */
     int used() {
         return Math.ceilDiv((ring.waitingTransAck ? trans : regular).weight(), SLOT_WEIGHT);
     }
@@ -57,7 +63,7 @@ final class SendQueues {
         (ring.waitingTransAck ? trans : regular).add(packet);
     }
 
-    /** The backlog for flow control (spec 20 §5.2.1). */
+    /** Returns the backlog for flow control (spec 20 §5.2.1). */
     int backlog() {
         return switch (ring.state) {
             case OPERATIONAL -> ring.waitingTransAck ? trans.size() : regular.size() + trans.size();
@@ -66,7 +72,7 @@ final class SendQueues {
         };
     }
 
-    /** Whether anything may be sent at this visit. */
+    /** Returns whether there is anything that may be sent at this visit. */
     boolean hasNext() {
         return !source().isEmpty();
     }
@@ -97,7 +103,10 @@ final class SendQueues {
         return packet.bytes[packet.offset + FRAGMENTED_AT] != 0;
     }
 
-    /** The services begin to synchronise: their messages go before all that wait. */
+    /**
+     * Switches to the transitional queue, so that the services' synchronisation messages are sent before all waiting
+     * ones.
+     */
     void beginSynchronization() {
         flush.run();
         ring.waitingTransAck = true;

@@ -3,7 +3,10 @@ package org.quorate.totem;
 import java.util.Arrays;
 import org.quorate.totem.wire.MessageType;
 
-/** The counters behind the keys {@code stats.srp.*} (spec 20 §11.1). Read them, the ring writes them. */
+/**
+ * Holds the counters behind the keys {@code stats.srp.*} (spec 20 §11.1). The ring updates them, and other modules read
+ * them.
+ */
 public final class SrpStats {
     private static final int SAMPLES = 100;
 
@@ -45,12 +48,12 @@ public final class SrpStats {
         samples = Math.min(samples + 1, SAMPLES);
     }
 
-    /** When the last token was accepted, in ns; meaningless before the first. */
+    /** Returns when the last token was accepted, in ns. The value is meaningless before the first token. */
     long lastTokenNanos() {
         return tokenNanos[newest];
     }
 
-    /** Forgets everything counted, on {@code stats.clear.totem}. */
+    /** Resets the counters, for {@code stats.clear.totem}. */
     public void clear() {
         orfTokenTx = 0;
         mergeDetectTx = 0;
@@ -72,7 +75,7 @@ public final class SrpStats {
         Arrays.fill(received, 0);
     }
 
-    /** ORF and commit tokens sent, retransmissions from the stored copy included. */
+    /** Returns the number of ORF and commit tokens sent, including retransmissions of the stored copy. */
     public long orfTokenTx() {
         return orfTokenTx;
     }
@@ -89,7 +92,7 @@ public final class SrpStats {
         return received[MessageType.MEMB_MERGE_DETECT.number()];
     }
 
-    /** Joins sent, leaves included. */
+    /** Returns the number of joins sent, including leave messages. */
     public long joinTx() {
         return joinTx;
     }
@@ -98,7 +101,7 @@ public final class SrpStats {
         return received[MessageType.MEMB_JOIN.number()];
     }
 
-    /** Messages queued. */
+    /** Returns the number of packets queued for sending. */
     public long mcastTx() {
         return mcastTx;
     }
@@ -167,12 +170,12 @@ public final class SrpStats {
         return rxMsgDropped;
     }
 
-    /** In ms, brought up to date every 1500 ms. */
+    /** Returns the time since the last token, in ms. The value is updated every 1500 ms. */
     public long timeSinceTokenLastReceivedMs() {
         return timeSinceTokenLastReceivedMs;
     }
 
-    /** Gathers by an expired consensus timeout since the ring last got further. */
+    /** Returns how many gathers an expired consensus timeout has started since the ring last got past GATHER. */
     public int continuousGather() {
         return continuousGather;
     }
@@ -181,7 +184,7 @@ public final class SrpStats {
         return firewallEnabledOrNicFailure;
     }
 
-    /** Mean ms between the last tokens. */
+    /** Returns the mean interval between recent tokens, in ms. */
     public int mttRxToken() {
         if (samples < 2) {
             return 0;
@@ -190,12 +193,15 @@ public final class SrpStats {
         return (int) ((tokenNanos[newest] - oldest) / (samples - 1) / 1_000_000);
     }
 
-    /** Mean ms a token was kept: 0, since a node's time stands still while it handles an input. */
+    /**
+     * Returns the mean time for which a token was kept, in ms. It is always 0, because a node's clock does not advance
+     * while it handles an input.
+     */
     public int avgTokenWorkload() {
         return 0;
     }
 
-    /** Mean own backlog at the last tokens, in messages. */
+    /** Returns this node's mean backlog at recent tokens, in messages. */
     public int avgBacklogCalc() {
         long sum = 0;
         for (int i = 0; i < samples; i++) {

@@ -7,17 +7,18 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Lets an arriving token wait a moment for the local file system (docs/operating/speed.md). Its acknowledgement of a change, and the change that follows
- * a commit, usually come just after the token has left, and would each wait for a rotation.
+ * Delays an arriving token briefly for the local file system (docs/operating/speed.md). The file system's
+ * acknowledgement of a change, and the change that follows a commit, usually arrive just after the token has left, and
+ * would each have to wait for a rotation.
  *
- * <p>The token waits before its visit begins. So the protocol cannot tell the wait from a slower network, and every guarantee holds as it does
- * there.
+ * <p>The token waits before its visit begins. To the protocol, the delay is therefore indistinguishable from a slower
+ * network, and all guarantees still hold.
  */
 final class TokenDelay {
     /** A token waits at most this long. */
     private static final long LIMIT_NANOS = 1_000_000;
 
-    /** The waits at all members together may take this many ns for each ms of the token timeout: a tenth of it. */
+    /** The delays at all members together may take this many ns per ms of the token timeout, that is, a tenth of it. */
     private static final long NANOS_PER_TIMEOUT_MS = 100_000;
 
     private final Timers timers;
@@ -31,7 +32,10 @@ final class TokenDelay {
     /** Whether a change was delivered that the file system has not acknowledged. */
     private boolean isAckDue;
 
-    /** A file system that is stopped, slow or in a mixed group is waited for once, and then not until it has acknowledged again. */
+    /**
+     * Whether the file system is expected to acknowledge. One that is stopped, slow or in a mixed group is waited for
+     * once, and then not again until it has acknowledged a change.
+     */
     private boolean isAcknowledging;
 
     // These count what has happened since the last visit began.
@@ -40,13 +44,19 @@ final class TokenDelay {
     private int queuedChanges;
     private int queuedOthers;
 
-    /** How many changes this node's callers had under way when the token arrived. */
+    /** The number of changes that this node's callers had in flight when the token arrived. */
     private int writers;
 
-    /** The same of the arrival before. Two writers that take turns show as two only at every other arrival. */
+    /**
+     * The same number at the previous arrival. Two writers that alternate show up as two only at every other arrival.
+     */
     private int writersBefore;
 
-    /** @param visit begins the visit of a token that has waited */
+    /**
+     * Creates the delay timer.
+     *
+     * @param visit begins the visit of a token that has been delayed
+     */
     TokenDelay(Timers timers, Consumer<OrfToken> visit) {
         this.timers = timers;
         this.visit = visit;
@@ -58,7 +68,7 @@ final class TokenDelay {
         return members * LIMIT_NANOS <= tokenMs * NANOS_PER_TIMEOUT_MS;
     }
 
-    /** A message has been queued. */
+    /** Records that a message has been queued. */
     void onMessage() {
         queuedOthers++;
         if (isWaiting) {
@@ -90,10 +100,10 @@ final class TokenDelay {
     }
 
     /**
-     * A token has arrived; returns whether a copy of it waits. If not, the caller begins the visit. A token that arrives while another waits
-     * overtakes it, as it could in the network.
+     * Handles an arriving token, and returns whether a copy of it is being delayed. If not, the caller begins the
+     * visit. A token that arrives while another is delayed overtakes it, as it could in the network.
      *
-     * @param mayWait whether the state of the ring allows it
+     * @param mayWait whether the state of the ring allows a delay
      */
     boolean delays(OrfToken arrived, boolean mayWait) {
         if (isWaiting) {

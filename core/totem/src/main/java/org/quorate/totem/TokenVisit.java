@@ -17,7 +17,9 @@ import org.quorate.totem.queue.Sequence;
 import org.quorate.totem.queue.SortQueue;
 import org.quorate.totem.wire.OrfToken;
 
-/** What a node does while it has the token, in OPERATIONAL and RECOVERY, in the order of spec 20 §5.1. */
+/**
+ * Performs the steps that a node takes while it has the token in OPERATIONAL or RECOVERY, in the order of spec 20 §5.1.
+ */
 final class TokenVisit {
     private static final int VISITS_OF_A_ROTATION = 2;
 
@@ -42,24 +44,27 @@ final class TokenVisit {
     private final Lingering lingering;
     private final TokenDelay delay;
 
-    /** The token while this member lingers: copies that come meanwhile are decoded over the one that was handed in. */
+    /**
+     * A copy of the token for use while this member lingers. Duplicates that arrive in the meantime overwrite the
+     * instance that was passed in.
+     */
     private final OrfToken kept = new OrfToken();
 
     private final byte[] keptBytes = new byte[OrfToken.MAX_BYTES];
 
-    /** Of the window, for this visit. */
+    /** The number of window slots that this visit may use. */
     private int places;
 
-    /** The token's aru at the visit before this one. */
+    /** The token's aru at the previous visit. */
     private int aruBefore;
 
-    /** Numbered at this visit and not sent yet, in order. */
+    /** The packets that were numbered at this visit and have not been sent yet, in order. */
     private final ArrayDeque<MessageBuffer> numbered = new ArrayDeque<>();
 
     /** Whether this visit passes the token on rather than holding it. */
     private boolean forward;
 
-    /** Set only for the replay of an old recording. */
+    /** This is set only for the replay of an old recording. */
     private boolean deliversAhead;
 
     TokenVisit(
@@ -84,7 +89,7 @@ final class TokenVisit {
         this.growth = new WindowGrowth(ring);
         this.lingering = new Lingering(ring, clock, this::goOn);
         this.delay = new TokenDelay(clock, token -> {
-            // The ring may have broken meanwhile. The token is then lost, as it could be on its way.
+            // The ring may have broken in the meantime. The token is then dropped, as it could be in the network.
             if (!ring.left && ring.state == TotemState.OPERATIONAL) {
                 visit(token, clock.nowNanos());
             }
@@ -107,7 +112,7 @@ final class TokenVisit {
         this.above = above;
     }
 
-    /** A decoded token; it is changed and kept. */
+    /** Handles a decoded token, which is modified and stored. */
     void onToken(OrfToken token, long nowNanos) {
         if (!delay.delays(token, mayDelay())) {
             visit(token, nowNanos);
@@ -126,7 +131,7 @@ final class TokenVisit {
             timers.heartbeat(forward);
             return;
         }
-        // A retransmitted token is no sign of life of the node that has it: the heartbeat goes on.
+        // A retransmitted token does not show that the current holder is alive, so the heartbeat timer keeps running.
         if (isStale(token)) {
             return;
         }
@@ -165,7 +170,7 @@ final class TokenVisit {
         }
     }
 
-    /** A client has a message for this visit or the next. */
+    /** Records that a client has queued a message for this visit or the next. */
     void onMessage() {
         lingering.onMessage();
         delay.onMessage();
@@ -189,7 +194,9 @@ final class TokenVisit {
         return isQuiet() && Integer.compareUnsigned(growth.used(), places) < 0;
     }
 
-    /** Returns whether the token may stay here a moment: all members are Quorate nodes, and nothing urgent is known. */
+    /**
+     * Returns whether the token may stay here briefly: all members are Quorate nodes, and nothing urgent is pending.
+     */
     private boolean isQuiet() {
         return kin.isWholeRing() && !ring.waitingTransAck && !losses.isLossy() && !queues.hasNext();
     }
@@ -211,7 +218,7 @@ final class TokenVisit {
         if (lingering.waits(kept, numbered.size(), mayLinger())) {
             linger();
         } else {
-            // whatever copies of the token have made of these
+            // Duplicates of the token may have changed these two flags in the meantime.
             forward = true;
             ring.tokenHeld = false;
             finish(kept);
@@ -221,9 +228,8 @@ final class TokenVisit {
     private void finish(OrfToken token) {
         sendNumbered(token, afterToken());
         if (!numbered.isEmpty() && !deliversAhead) {
-            // If sending fails right behind the token, the token still comes back. A client must not have reacted to
-            // the lost
-            // packets by then, or this node would be two visits ahead of the others.
+            // If sending fails right after the token, the token still comes back. A client must not have reacted to the
+            // lost packets by then, or this node would be two visits ahead of the others.
             ordering.withholdAfter(token.seq - numbered.size());
         }
         if (ring.state == TotemState.OPERATIONAL && !ring.waitingTransAck && !queues.hasNext() && packing.isEmpty()) {
@@ -240,7 +246,10 @@ final class TokenVisit {
         }
     }
 
-    /** Before any check: tokens that are dropped later count too (spec 20 §10.8 trap 3). */
+    /**
+     * Updates the idle count. This runs before any check, because tokens that are later dropped count too (spec 20
+     * §10.8 trap 3).
+     */
     private void noteIdleness(OrfToken token) {
         if (token.seq == ring.lastSeq) {
             timers.startMergeIfIdle();
@@ -257,7 +266,7 @@ final class TokenVisit {
         forward = !(representative && ring.tokenHeld);
     }
 
-    /** Seen before, or so far off that no member of this ring can have sent it. */
+    /** Returns whether the token is a duplicate, or so far off that no member of this ring can have sent it. */
     private boolean isStale(OrfToken token) {
         if (Sequence.lte(token.tokenSeq, ring.lastTokenSeq)) {
             return true;
@@ -278,7 +287,7 @@ final class TokenVisit {
 
     // ---------------------------------------------------------- retransmission
 
-    /** Sends what others ask for and I have (spec 20 §5.2.2). */
+    /** Retransmits the requested messages that this node has (spec 20 §5.2.2). */
     private void retransmit(OrfToken token, int allowed) {
         if (token.requestCount() == 0) {
             return;
@@ -308,7 +317,10 @@ final class TokenVisit {
         return queue.get(seq);
     }
 
-    /** Asks for what is missing, each number from its 5th visit on; where losses are known, a whole rotation is proof enough. */
+    /**
+     * Requests each missing message, by default from the 5th visit at which it is missing. On a ring that is known to
+     * be lossy, one full rotation is enough.
+     */
     private void requestMissing(OrfToken token) {
         SortQueue queue = ordering.current();
         if (Sequence.lte(token.seq, ring.aru)) {
@@ -331,14 +343,20 @@ final class TokenVisit {
 
     // ------------------------------------------------------------ new messages
 
-    /** Nothing may be numbered that the window of a slow member cannot hold (spec 20 §5.1 step 13). */
+    /**
+     * Limits the allowance, so that no message is numbered that would not fit into a slow member's window (spec 20 §5.1
+     * step 13).
+     */
     private int boundByWindow(OrfToken token, int allowed) {
         int limit =
                 ring.lastReleased + SortQueue.WINDOW - (allowed + ring.parameters.get(WINDOW_SIZE)) * growth.factor();
         return Sequence.lt(limit, token.seq) ? 0 : allowed;
     }
 
-    /** Numbers what waits, until the visit has used so many places of the window; the token covers all of it. */
+    /**
+     * Numbers queued packets until the visit has used the allowed window slots. The token's sequence number covers all
+     * of them.
+     */
     private void number(OrfToken token, int allowed) {
         SortQueue queue = ordering.current();
         while (Integer.compareUnsigned(growth.used(), allowed) < 0 && queues.hasNext()) {
@@ -360,9 +378,9 @@ final class TokenVisit {
         ordering.advanceAru();
     }
 
-    /** How many packets follow the token, which meanwhile goes on (spec 20 §12.3). */
+    /** Returns how many packets are sent after the token has been passed on (spec 20 §12.3). */
     private int afterToken() {
-        // who asks at the first visit would ask for each of them
+        // A member that requests a message at the first visit would request every one of these packets.
         boolean accelerates = kin.isWholeRing() && ring.parameters.get(MISS_COUNT_CONST) >= VISITS_OF_A_ROTATION;
         long most = accelerates ? Integer.toUnsignedLong(ring.parameters.get(ACCELERATED_MESSAGES)) : 0;
         return (int) Math.min(most, numbered.size() / 2);
@@ -384,7 +402,10 @@ final class TokenVisit {
         }
     }
 
-    /** For too many visits only I kept the aru down: I accuse myself and swallow the token (spec 20 §10.5). */
+    /**
+     * Lists this node as failed and drops the token, because it alone has held back the aru for too many visits (spec
+     * 20 §10.5).
+     */
     private void declareFailure() {
         log.error("FAILED TO RECEIVE");
         ring.failedToReceive = true;
@@ -398,8 +419,9 @@ final class TokenVisit {
     // ------------------------------------------------------------ passing it on
 
     /**
-     * A held token would bring one retransmission in most of a second. But a member that gets none at all must not count its way out of the
-     * ring any sooner than with corosync, so it lets the ring rest long before that.
+     * Returns whether to request the held token because this node is missing messages on a lossy ring. While the token
+     * is held, each retransmission takes most of a second. However, a member that gets no retransmissions at all must
+     * not reach {@code fail_recv_const} any sooner than with corosync, so it stops requesting long before that.
      */
     private boolean isHeldTooEarly(OrfToken token) {
         return ring.tokenHeld
@@ -424,7 +446,7 @@ final class TokenVisit {
             timers.startHold();
         }
         timers.heartbeat(forward);
-        // all that is this layer's own is done: the layer above may act
+        // This layer has finished its own work, so the layer above may now be called.
         if (recovered) {
             recovery.enterOperational();
         }

@@ -4,24 +4,34 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Repeats the token when it has not come round in twice the usual time (docs/operating/failures.md). Nobody knows whose token was lost, so every member
- * repeats its own. The ring's timers run beside this as they always do, and alone decide that a token is lost for good.
+ * Resends the token if it has not come back within twice the usual rotation time (docs/operating/failures.md). It is
+ * unknown where the token was lost, so every member resends its own. The ring's regular timers keep running alongside,
+ * and only they decide that a token is lost for good.
  */
 final class TokenWatch {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** Added to the measured time; less where packets get lost, for there a late token is a lost one as a rule. */
+    /**
+     * The margin that is added to the measured time. It is smaller on a lossy ring, where a late token is usually a
+     * lost one.
+     */
     private static final long MARGIN_NANOS = 5 * NANOS_PER_MS;
 
     private static final long LOSSY_MARGIN_NANOS = NANOS_PER_MS;
 
-    /** Pauses between repeats double up to this: a link that is bypassed is to be used soon. */
+    /**
+     * The interval between resends doubles up to this limit. The limit is low so that, once a link is bypassed, the
+     * other link is used soon.
+     */
     private static final long LONGEST_PAUSE_NANOS = 40 * NANOS_PER_MS;
 
-    /** A token that is later than this is not only waiting for a processor. */
+    /** The delay after which the links are probed. A token that is this late is not just waiting for a CPU. */
     private static final long PROBE_AFTER_NANOS = 15 * NANOS_PER_MS;
 
-    /** Enough to outlast the bypassing of a link. A request goes to all members, and each may have one. */
+    /**
+     * The maximum number of repeated hold cancel requests, which is enough to outlast the bypassing of a link. A
+     * request goes to all members, and each member may be sending one.
+     */
     private static final int MOST_REQUESTS = 10;
 
     private final RingState ring;
@@ -31,14 +41,14 @@ final class TokenWatch {
     private final LossGauge losses;
     private final Timer overdue;
 
-    /** Smoothed. */
+    /** The smoothed rotation time. */
     private long rotationNanos;
 
     private long expectedSinceNanos;
     private long pauseNanos;
     private int repeats;
 
-    /** This member has asked the representative for the token it holds. */
+    /** Whether this member has asked the representative to release the held token. */
     private boolean isAskedFor;
 
     TokenWatch(RingState ring, Timers timers, TotemTransport below, Outbox outbox, LossGauge losses) {
@@ -50,13 +60,13 @@ final class TokenWatch {
         this.overdue = timers.create("token overdue", this::onOverdue);
     }
 
-    /** A token of either kind has left for another member. */
+    /** Records that an ORF or commit token has been sent to another member. */
     void onSent() {
         LossRepair repair = below.repair();
         if (repair == null) {
             return;
         }
-        // an idle ring measures no losses, and nobody misses its token before the time of holding is over
+        // An idle ring measures no losses, and a lost token would go unnoticed until the hold time is over.
         boolean isIdle = ring.tokenHeld && ring.state == TotemState.OPERATIONAL;
         if (isIdle || losses.isLossy()) {
             outbox.repeatStoredToken(repair);
@@ -66,7 +76,10 @@ final class TokenWatch {
         }
     }
 
-    /** Asks the representative for the token, if it holds it. The request can get lost, too, and is repeated with the token. */
+    /**
+     * Asks the representative to release the token, if it holds it. The request can get lost too, so it is resent along
+     * with the token.
+     */
     void askForToken() {
         if (ring.tokenHeld && ring.state == TotemState.OPERATIONAL && !ring.left) {
             ring.tokenHeld = false;
@@ -75,7 +88,7 @@ final class TokenWatch {
         }
     }
 
-    /** The token is on its way round, or is to be at once. */
+    /** Starts waiting for a token that is rotating or is about to. */
     void expect() {
         if (!overdue.isArmed() && below.repair() != null && ring.newMembers.size() > 1) {
             expectedSinceNanos = timers.nowNanos();
@@ -89,18 +102,18 @@ final class TokenWatch {
         return 2 * rotationNanos + (losses.isLossy() ? LOSSY_MARGIN_NANOS : MARGIN_NANOS);
     }
 
-    /** The next token is here. */
+    /** Records the arrival of the next token. */
     void onVisit() {
         if (overdue.isArmed()) {
-            // A rotation with a repeat may have been slow or may have had a loss, so it counts little: else losses
-            // would feed the delay.
+            // A rotation with a resend may have been slow or may have had a loss. It gets little weight, or losses
+            // would keep raising the delay.
             long took = Math.min(timers.nowNanos() - expectedSinceNanos, patienceNanos());
             rotationNanos += (took - rotationNanos) / (repeats == 0 ? 4 : 32);
         }
         stop();
     }
 
-    /** No token is expected any more. */
+    /** Stops waiting for a token. */
     void stop() {
         overdue.cancel();
         isAskedFor = false;

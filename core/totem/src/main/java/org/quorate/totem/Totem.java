@@ -24,15 +24,16 @@ import org.quorate.totem.wire.OrfToken;
 import org.quorate.totem.wire.Verdict;
 
 /**
- * One node's end of the Totem single ring protocol with process groups (spec 20). This class decides what an event means in the
- * state the node is in (the table of spec 20 §4.6); the parts of the protocol live in the classes it conducts.
+ * Implements one node's side of the Totem single ring protocol with process groups (spec 20). This class decides what
+ * an event means in the node's current state (the table of spec 20 §4.6), and delegates the parts of the protocol to
+ * other classes.
  *
- * <p>Deterministic and single-threaded: bytes, timer expiries and messages to send go in; packets leave through
- * {@link TotemTransport}, ordered messages and configuration changes through {@link TotemListener}. After each input the node calls
- * {@link #runLocal} until it is false.
+ * <p>It is deterministic and single-threaded. The inputs are bytes, timer expiries and messages to send. Packets leave
+ * through {@link TotemTransport}, and ordered messages and configuration changes through {@link TotemListener}. After
+ * each input, the node calls {@link #runLocal} until it returns false.
  */
 public final class Totem implements OrderedSender {
-    /** What an address reads like where the transport has none to tell. */
+    /** The text that is logged when the transport does not provide the sender's address. */
     private static final String UNKNOWN_ADDRESS = "(unknown)";
 
     private static final int CONTINUOUS_GATHER_LIMIT = 3;
@@ -72,8 +73,10 @@ public final class Totem implements OrderedSender {
     private QueueLevel queueLevel = QueueLevel.GOOD;
 
     /**
-     * @param localNodeId this node, not 0
-     * @param storedRingSeq what {@code store} was told last in an earlier life, 0 if there was none
+     * Creates an instance that has not been started yet.
+     *
+     * @param localNodeId the id of this node, not 0
+     * @param storedRingSeq the last value that a previous process passed to {@code store}, or 0 if there is none
      */
     public Totem(
             int localNodeId,
@@ -86,12 +89,12 @@ public final class Totem implements OrderedSender {
             RingSequenceStore store,
             TotemListener above) {
         if (localNodeId == 0) {
-            throw new IllegalArgumentException("node id 0 is no node");
+            throw new IllegalArgumentException("0 is not a valid node id");
         }
         this.timers = timers;
         this.transport = below;
         this.log = new TotemLog(log);
-        // one above the stored one, so that a restarted node's joins are not stale (spec 20 §6)
+        // The sequence starts one above the stored one, so that a restarted node's joins are not stale (spec 20 §6).
         ring = new RingState(localNodeId, parameters, new RingId(localNodeId, storedRingSeq + 1));
         pool = new MessagePool();
         ringTimers = new RingTimers(timers, ring, new Expiries());
@@ -172,7 +175,7 @@ public final class Totem implements OrderedSender {
         this.log.parameters(parameters, Packing.effectiveMtu(parameters.get(NETMTU)), true);
     }
 
-    /** Shows one observer what this end of the ring sends and delivers from now on. */
+    /** Sets the observer that sees everything this node sends and delivers from now on. */
     public void observe(RingObserver observer) {
         this.observer = observer;
         outbox.observe(observer);
@@ -191,17 +194,23 @@ public final class Totem implements OrderedSender {
         ring.incarnation = incarnation;
     }
 
-    /** The message that tells the {@link #exitNoticeRecipients} that this process has exited. It changes with {@link #ringId}. */
+    /**
+     * Returns the message that informs the {@link #exitNoticeRecipients} that this process has exited. It changes with
+     * {@link #ringId}.
+     */
     public byte[] exitNotice() {
         return exitNotices.encodeOwn();
     }
 
-    /** The members of the ring that {@link #ringId} names, which may not be installed yet; none unless all of them know exit notices. */
+    /**
+     * Returns the members of the ring that {@link #ringId} names, which may not be installed yet. The result is empty
+     * unless all of them support exit notices.
+     */
     public int[] exitNoticeRecipients() {
         return exitNotices.areUnderstoodByAll() ? ring.newMembers.toArray() : new int[0];
     }
 
-    /** The interface is up: the node begins to look for others. */
+    /** Starts looking for other nodes. It is called once the interface is up. */
     public void start() {
         if (ring.started || ring.left) {
             return;
@@ -213,7 +222,7 @@ public final class Totem implements OrderedSender {
         membership.enterGather(GatherReason.INTERFACE_CHANGE);
     }
 
-    /** Tells the others that this node goes (spec 20 §4.9). Nothing that is received afterwards has an effect. */
+    /** Announces that this node is leaving (spec 20 §4.9). Nothing that is received afterwards has an effect. */
     public void leave() {
         if (ring.left) {
             return;
@@ -229,7 +238,7 @@ public final class Totem implements OrderedSender {
         pauses.stop();
     }
 
-    /** Other parameters from now on; a running timer keeps its duration until it is started again. */
+    /** Applies new parameters. A running timer keeps its duration until it is started again. */
     public void reconfigure(TotemParameters parameters) {
         ring.parameters = parameters;
         packing.setMtu(transport.packingMtu(parameters.get(NETMTU)));
@@ -244,10 +253,12 @@ public final class Totem implements OrderedSender {
     }
 
     /**
-     * Forms a new ring without a member at once, and tells the others by the failed list of its joins. Only where all who gather will believe
-     * that list: they ignore one of a node outside of their ring (spec 20 §4.7), and would give up this node, too. Else the timeouts decide.
+     * Evicts a member: forms a new ring without it at once, and informs the others through the failed list of this
+     * node's joins. This is done only if all gathering nodes will accept that list. They ignore the list of a node
+     * outside their ring (spec 20 §4.7), and would evict this node too. In that case the eviction is left to the
+     * timeouts.
      *
-     * @param reason for the log, behind the words "node 3"
+     * @param reason the text that follows, for example, "node 3" in the log
      */
     public void giveUp(int nodeId, String reason) {
         if (!isRunning()
@@ -281,7 +292,10 @@ public final class Totem implements OrderedSender {
         membership.enterGather(GatherReason.MINORITY_TIMEOUT);
     }
 
-    /** For the replay of recordings of layout 5 only: the transport has dropped a join, and a member's join begins a gather all the same. */
+    /**
+     * Handles a join that the transport has dropped; a member's join starts a gather nevertheless. This exists only for
+     * replaying recordings of layout 5.
+     */
     public void onDroppedJoin(int nodeId) {
         if (isRunning() && ring.state == TotemState.OPERATIONAL && ring.members.contains(nodeId)) {
             log.warning(
@@ -292,8 +306,8 @@ public final class Totem implements OrderedSender {
     }
 
     /**
-     * Leaves the ring for a ring of this node alone, from any state and without asking anybody. The node merges with the others again as
-     * after a partition, so all of them see it leave and join.
+     * Leaves the ring and forms a single-node ring, from any state and without waiting for agreement. The node later
+     * merges with the others as after a partition, so all of them see it leave and rejoin.
      */
     public void isolate() {
         if (!isRunning()) {
@@ -305,7 +319,10 @@ public final class Totem implements OrderedSender {
         membership.isolate();
     }
 
-    /** Whether a member's process has exited, by its leave message or exit notice; still valid while the next configuration is delivered. */
+    /**
+     * Returns whether a member's process has exited, according to its leave message or exit notice. The result is still
+     * valid while the next configuration is delivered.
+     */
     public boolean hasExited(int nodeId) {
         return ring.exited.contains(nodeId);
     }
@@ -341,7 +358,10 @@ public final class Totem implements OrderedSender {
         visit.onCommitStep(step);
     }
 
-    /** For the replay of recordings of layout 3 only: any message may linger, and packets that follow the token are delivered at once. */
+    /**
+     * Lets any message linger, and delivers packets that follow the token at once. This exists only for replaying
+     * recordings of layout 3.
+     */
     public void deliverAheadAsInLayout3() {
         visit.deliverAheadAsInLayout3();
     }
@@ -351,18 +371,18 @@ public final class Totem implements OrderedSender {
         return !ring.left && packing.hasRoomFor(bytes);
     }
 
-    /** How full the send queue is, in percent. */
+    /** Returns how full the send queue is, in percent. */
     public int queueFillPercent() {
         return packing.fillPercent();
     }
 
-    /** How full the send queue is, as the rate limit of clients sees it (spec 20 §7.5). */
+    /** Returns the fill level of the send queue, on which the rate limit for clients is based (spec 20 §7.5). */
     public QueueLevel queueLevel() {
         queueLevel = queueLevel.next(packing.fillPercent());
         return queueLevel;
     }
 
-    /** Slots reserved, for {@code stats.pg.msg_reserved}. */
+    /** Returns the number of reserved slots, for {@code stats.pg.msg_reserved}. */
     public int reservedSlots() {
         return packing.reservedSlots();
     }
@@ -381,8 +401,8 @@ public final class Totem implements OrderedSender {
     }
 
     /**
-     * Tells how much of the ring's window this node can take. All members send less with less, and from 0 % on next to nothing, until
-     * there is more again; the token goes round as ever.
+     * Sets how much of the ring's window this node can handle. With a lower value all members send less, and at 0 %
+     * almost nothing, until the value is raised again. The token keeps rotating as usual.
      *
      * @param percent 0 to 100
      */
@@ -399,19 +419,22 @@ public final class Totem implements OrderedSender {
         safePoints.await(action);
     }
 
-    // -------------------------------------------------------------- questions
+    // ---------------------------------------------------------------- queries
 
-    /** The current ring; while one is being formed its id, though it may never be installed. */
+    /**
+     * Returns the id of the current ring. While a ring is being formed, this is its id, although it may never be
+     * installed.
+     */
     public RingId ringId() {
         return ring.ringId;
     }
 
-    /** The installed membership, ascending; empty before the first ring. */
+    /** Returns the installed membership in ascending order. It is empty before the first ring. */
     public int[] members() {
         return ring.members.toArray();
     }
 
-    /** Whether a node is among those this one talks to (spec 20 §8). */
+    /** Returns whether a node is in this node's proc set (spec 20 §8). */
     public boolean isReachable(int nodeId) {
         return ring.proc.contains(nodeId);
     }
@@ -420,7 +443,7 @@ public final class Totem implements OrderedSender {
         return ring.state;
     }
 
-    /** Whether a synchronisation is under way, so that ordinary messages wait. */
+    /** Returns whether a synchronisation is in progress, during which regular messages wait. */
     public boolean isWaitingForSynchronization() {
         return ring.waitingTransAck;
     }
@@ -430,7 +453,7 @@ public final class Totem implements OrderedSender {
     }
 
     /**
-     * Looks at the invariants that are cheap; for the end of each input.
+     * Checks the cheap invariants. It is meant for the end of each input.
      *
      * @throws org.quorate.base.BrokenInvariant if one does not hold
      */
@@ -441,7 +464,7 @@ public final class Totem implements OrderedSender {
         }
     }
 
-    /** As {@link #check}, for the other invariants. */
+    /** Checks the remaining invariants, in the same way as {@link #check}. */
     public void audit() {
         if (isRunning()) {
             ring.audit();
@@ -455,13 +478,13 @@ public final class Totem implements OrderedSender {
 
     // -------------------------------------------------------------- reception
 
-    /** Whether messages of this node to itself wait for {@link #runLocal}. */
+    /** Returns whether messages from this node to itself are waiting for {@link #runLocal}. */
     public boolean hasLocal() {
         return !loopback.isEmpty();
     }
 
     /**
-     * Handles one message of this node to itself, as an input of its own.
+     * Handles one message from this node to itself, as a separate input.
      *
      * @return whether there was one
      */
@@ -474,7 +497,7 @@ public final class Totem implements OrderedSender {
         return true;
     }
 
-    /** One totem message from the network, whatever it is; the bytes are valid only during the call. */
+    /** Handles one totem message from the network, with any content. The bytes are valid only during the call. */
     public void onPacket(byte[] buffer, int offset, int length) {
         receive(buffer, offset, length);
     }
@@ -595,7 +618,8 @@ public final class Totem implements OrderedSender {
                 }
             }
             case GATHER -> {
-                // with saved state the regular queue is an older ring's, whatever the name of the current one
+                // While the old ring's state is saved, the regular queue belongs to that ring, whatever the current
+                // ring id is.
                 if (!mcast.isEncapsulated() && !ring.oldRingStateSaved) {
                     ordering.store(mcast, buffer, offset, length);
                 }
@@ -661,7 +685,7 @@ public final class Totem implements OrderedSender {
         }
     }
 
-    /** What the timers do, by state (spec 20 §4.6). */
+    /** Handles expired timers according to the current state (spec 20 §4.6). */
     private final class Expiries implements RingTimers.Expiries {
         @Override
         public void onTokenLoss() {

@@ -25,7 +25,7 @@ import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.TotemParameters;
 
-/** Log lines of subsystem TOTEM (spec 20 §11). */
+/** Writes the log lines of the TOTEM subsystem (spec 20 §11). */
 final class TotemLog {
     private final Log log;
 
@@ -71,7 +71,7 @@ final class TotemLog {
         log.log(Subsystem.MAIN, Level.DEBUG, template, arguments);
     }
 
-    /** The effective parameters, at start and after a change. */
+    /** Logs the effective parameters, at startup and after a change. */
     void parameters(TotemParameters p, int effectiveMtu, boolean starting) {
         debug("Token Timeout (%d ms) retransmit timeout (%d ms)", p.get(TOKEN_MS), p.get(TOKEN_RETRANSMIT_MS));
         int warningMs = tokenWarningMs(p);
@@ -125,7 +125,7 @@ final class TotemLog {
         debug("heartbeat timeout should be less than the token timeout. Heartbeat is disabled!!");
     }
 
-    /** 0 when warnings are off. */
+    /** Returns the interval of token warnings in ms, or 0 if they are disabled. */
     static int tokenWarningMs(TotemParameters p) {
         return (int) ((long) p.get(TOKEN_MS) * p.get(TOKEN_WARNING_PERCENT) / 100);
     }
@@ -134,13 +134,17 @@ final class TotemLog {
         return p.get(HEARTBEAT_FAILURES_ALLOWED) * p.get(TOKEN_RETRANSMIT_MS) + p.get(MAX_NETWORK_DELAY_MS);
     }
 
-    /** 0 when there is no heartbeat (spec 20 §9.1). */
+    /** Returns the heartbeat timeout in ms, or 0 if the heartbeat is disabled (spec 20 §9.1). */
     static int effectiveHeartbeatMs(TotemParameters p) {
         int timeoutMs = p.get(HEARTBEAT_FAILURES_ALLOWED) == 0 ? 0 : heartbeatMs(p);
         return timeoutMs < p.get(TOKEN_MS) ? timeoutMs : 0;
     }
 
-    /** @param reason follows the words "node 3" */
+    /**
+     * Logs that a node has crashed or is evicted.
+     *
+     * @param reason the text that follows, for example, "node 3"
+     */
     void departure(EventCode code, int nodeId, String reason) {
         notice(
                 EventData.of(code).withNode(nodeId),

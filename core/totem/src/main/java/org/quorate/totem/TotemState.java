@@ -1,6 +1,6 @@
 package org.quorate.totem;
 
-/** The states of the membership protocol, with the numbers the original gives them (spec 20 §3). */
+/** The states of the membership protocol, with corosync's numbers (spec 20 §3). */
 public enum TotemState {
     OPERATIONAL(1),
     GATHER(2),

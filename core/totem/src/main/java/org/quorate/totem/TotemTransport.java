@@ -3,48 +3,57 @@ package org.quorate.totem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What totem needs of the network below (spec 20 §8). Calls only collect; nothing is looped back: totem delivers to itself what
- * its node must receive of its own. Bytes are copied before a call returns.
+ * The network interface that totem uses (spec 20 §8). Calls only queue packets, and the bytes are copied before a call
+ * returns. Nothing is looped back, because totem delivers its own messages to itself.
  */
 public interface TotemTransport {
-    /** To one other member, never to this node. */
+    /** Sends a packet to one other member, never to this node. */
     void unicast(int targetNodeId, byte[] buffer, int offset, int length);
 
-    /** To all other members that can be reached. */
+    /** Sends a packet to all other reachable members. */
     void multicast(byte[] buffer, int offset, int length);
 
     /**
-     * Whether multi-byte fields may carry the destination: knet routes by {@code target_nodeid} (offset 9), udp and udpu leave
-     * it 0.
+     * Returns whether the header carries the destination. knet routes by {@code target_nodeid} (offset 9); udp and udpu
+     * leave it 0.
      */
     boolean usesTargetNodeId();
 
     /**
-     * The size that takes the place of {@code netmtu} when messages are packed, so that what this node sends can be smaller than what it
-     * takes from others.
+     * Returns the size that replaces {@code netmtu} when messages are packed, so that this node can send smaller
+     * packets than it accepts from others.
      *
-     * @param configured bytes, as in {@code totem.netmtu}
+     * @param configured the value of {@code totem.netmtu}, in bytes
      */
     default int packingMtu(int configured) {
         return configured;
     }
 
-    /** What the transport does to make up for losses sooner than the ring's timers would; null if nothing, or if it is not to now. */
+    /**
+     * Returns the transport's means of recovering from loss faster than the ring's timers would, or null if it has none
+     * or they are currently disabled.
+     */
     default @Nullable LossRepair repair() {
         return null;
     }
 
-    /** Whether {@link #isDeafSince} can be true. */
+    /** Returns whether {@link #isDeafSince} can ever be true. */
     default boolean tellsDeafness() {
         return false;
     }
 
-    /** Whether the node has heard hardly anything of this one, without a break since that time of the node's timers. */
+    /**
+     * Returns whether the given node has received hardly any of this node's packets, continuously since the given time
+     * on this node's clock.
+     */
     default boolean isDeafSince(int nodeId, long sinceNanos) {
         return false;
     }
 
-    /** Multicasts this machine refused to send since one left; always 0 with knet, as with the original. */
+    /**
+     * Returns how many multicasts the kernel has refused since the last one was sent. With knet it is always 0, as in
+     * corosync.
+     */
     default int continuousSendFailures() {
         return 0;
     }

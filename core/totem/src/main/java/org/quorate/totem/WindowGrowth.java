@@ -8,25 +8,29 @@ import org.quorate.totem.queue.SortQueue;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Lets several small packets share a place in the window (docs/operating/speed.md). Under loss packets are cut to one datagram, and a window that
- * counted each would carry a 46th of its bytes. A rotation never has more bytes than the window in full packets, nor does the token count more.
+ * Lets several small packets share one slot of the flow control window (docs/operating/speed.md). Under loss, packets
+ * shrink to one datagram, and a window that counted each of them would carry only 1/46 of its usual bytes. A rotation
+ * never carries more bytes than a window of full packets, and the token never counts more.
  */
 final class WindowGrowth {
-    /** The token can ask for only so many packets in a rotation: beyond this the ring loses them faster than it repairs. */
+    /**
+     * The number of retransmit requests at which the factor is halved. The token can carry only a limited number per
+     * rotation, and beyond this the ring loses packets faster than it retransmits them.
+     */
     private static final int MANY_REQUESTS = OrfToken.MAX_REQUESTS * 3 / 4;
 
     private final RingState ring;
     private int factor = 1;
     private int packetBytes = 1;
 
-    /** What this visit has sent, in parts of which a place has {@link #factor}. */
+    /** The amount that this visit has sent, in units of which {@link #factor} make one slot. */
     private int parts;
 
     WindowGrowth(RingState ring) {
         this.ring = ring;
     }
 
-    /** Grows by one with each visit, and halves when repairs fall behind. */
+    /** Adjusts the factor: it grows by one with each visit, and is halved when retransmissions fall behind. */
     void onVisit(OrfToken token, boolean mayGrow, int fullPacketBytes) {
         packetBytes = fullPacketBytes;
         parts = 0;
@@ -34,7 +38,7 @@ final class WindowGrowth {
         factor = mayGrow ? Math.clamp(next, 1, bound()) : 1;
     }
 
-    /** A rotation stays far below what a sort queue holds. */
+    /** Returns the largest factor, chosen so that a rotation stays far below the capacity of a sort queue. */
     private int bound() {
         long places = Integer.toUnsignedLong(ring.parameters.get(WINDOW_SIZE))
                 + Integer.toUnsignedLong(ring.parameters.get(MAX_MESSAGES));
@@ -42,7 +46,7 @@ final class WindowGrowth {
         return (int) Math.max(1, Math.min(configured, SortQueue.WINDOW / 4 / Math.max(1, places)));
     }
 
-    /** Packets that may share a place. */
+    /** Returns how many packets may share a slot. */
     int factor() {
         return factor;
     }
@@ -51,7 +55,7 @@ final class WindowGrowth {
         parts += Math.clamp(Math.ceilDiv((long) bytes * factor, packetBytes), 1, factor);
     }
 
-    /** Places of the window that this visit has used. */
+    /** Returns how many window slots this visit has used. */
     int used() {
         return Math.ceilDiv(parts, factor);
     }

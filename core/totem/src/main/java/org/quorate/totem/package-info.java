@@ -1,4 +1,7 @@
-/** The ring: what goes in are packets, timers and messages to send; what comes out are packets, ordered messages and configuration changes (spec 20). */
+/**
+ * Implements the ring (spec 20). The inputs are packets, timers and messages to send; the outputs are packets, ordered
+ * messages and configuration changes.
+ */
 @NullMarked
 package org.quorate.totem;
 

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.CapturedMessages;
 
-/** The totem messages of a pcap file, fragments joined, multicasts once (spec 10 §2.2). */
+/**
+ * Reads the totem messages from a pcap file, with fragments reassembled and each multicast listed once (spec 10 §2.2).
+ */
 final class Capture {
     /** One message as seen on the wire; nodes are the last octets of the addresses. */
     record Frame(long micros, int from, int to, byte[] message) {}

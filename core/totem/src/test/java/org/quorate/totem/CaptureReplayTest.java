@@ -19,12 +19,12 @@ import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
 
 /**
- * Takes the place of a real node in a captured story: it gets the packets that node got and must send the packets that node sent,
- * byte for byte. Exceptions, and why: the retransmit flag of the first tokens of a ring (spec 20 §5.4, remedy 2), and timers,
- * which need not expire in the same microsecond.
+ * Takes the place of a corosync node in a captured scenario: the node under test receives the packets that corosync
+ * received, and must send the same packets, byte for byte. The exceptions are the retransmit flag of a ring's first
+ * tokens (spec 20 §5.4, remedy 2), and timers, which need not expire in the same microsecond.
  */
 class CaptureReplayTest {
-    /** The node under test, fed by hand. */
+    /** The node under test, whose inputs the test supplies directly. */
     private static final class Actor implements TotemTransport, TotemListener, Log {
         final TimerQueue timers = new TimerQueue();
         final List<byte[]> sent = new ArrayList<>();
@@ -109,7 +109,7 @@ class CaptureReplayTest {
         return type;
     }
 
-    /** Queues the parts of a packet the real node sent; whole messages only. */
+    /** Queues the parts of a packet that corosync sent. Only complete messages are supported. */
     private static void sendParts(Totem totem, byte[] packet) {
         int payload = McastMessage.HEADER_BYTES;
         int count = PackedLayout.count(packet, payload, Endian.LITTLE);
@@ -132,7 +132,7 @@ class CaptureReplayTest {
         return copy;
     }
 
-    /** Joins are repeated and merge detects sent by timers: how often in between does not matter. */
+    /** Filters out joins and merge detects. Timers send them, so their number does not matter. */
     private static List<byte[]> withoutTimed(List<byte[]> messages) {
         return messages.stream()
                 .filter(message ->
@@ -156,8 +156,8 @@ class CaptureReplayTest {
     }
 
     /**
-     * Node 1 of k1-start: alone at ring 1.5 with six messages behind it, it meets nodes 2 and 3. Every commit token, ORF token and
-     * message it multicast must be ours.
+     * Replays node 1 of k1-start, which is alone in ring 1.5 after six messages and then meets nodes 2 and 3. Quorate
+     * must send every commit token, ORF token and multicast that corosync sent.
      */
     @Test
     void representativeOfAStartingCluster() {
@@ -202,7 +202,7 @@ class CaptureReplayTest {
                         "A new membership (1.d) was formed. Members joined: 3");
     }
 
-    /** The same message to another destination. */
+    /** Returns whether the frame is the same message, sent to another destination. */
     private static boolean isRepeatedMulticast(List<Capture.Frame> frames, int index) {
         Capture.Frame frame = frames.get(index);
         if (typeOf(frame.message()) == MessageType.ORF_TOKEN

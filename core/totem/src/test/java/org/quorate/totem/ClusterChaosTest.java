@@ -15,7 +15,10 @@ import org.quorate.base.log.Level;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.key.TotemKeys;
 
-/** Clusters under seeded faults: whatever happens, the rules of extended virtual synchrony hold and in the end there is one ring. */
+/**
+ * Runs clusters under seeded faults. Whatever happens, extended virtual synchrony must hold, and the nodes must end up
+ * in one ring.
+ */
 class ClusterChaosTest {
     private static final int RUNS_A_BLOCK = 12;
 
@@ -131,8 +134,8 @@ class ClusterChaosTest {
                 VirtualNode node = cluster.node(1 + random.nextInt(count));
                 for (int n = 1 + random.nextInt(5); n > 0; n--) {
                     String text = node.id + ":" + messages++ + " " + "x".repeat(random.nextInt(60));
-                    // only what travels in one packet: a node that joins in the middle of a long message cannot deliver
-                    // it
+                    // Only messages that fit into one packet are sent, because a node that joins in the middle of a
+                    // long message cannot deliver it.
                     if (node.totem().state() == TotemState.OPERATIONAL && node.send(text)) {
                         sent.add(text);
                         sentInThisLife.getOrDefault(node.id, new ArrayList<>()).add(text);

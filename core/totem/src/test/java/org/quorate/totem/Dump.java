@@ -13,7 +13,7 @@ import org.quorate.totem.wire.MergeDetect;
 import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
 
-/** A totem message as one readable line, in the words of the capture texts. */
+/** Formats a totem message as one readable line, in the notation of the capture transcripts. */
 final class Dump {
     private Dump() {}
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.log.Level;
 
-/** Two nodes do not hear each other, all others hear both (spec 20 §4.11). */
+/** Tests rings in which two nodes cannot reach each other, while all others reach both (spec 20 §4.11). */
 class FailedMergesTest {
     private static final int TRAFFIC_MS = 250;
 
@@ -28,7 +28,7 @@ class FailedMergesTest {
         cluster.filter = (from, to, packet) -> true;
     }
 
-    /** Lets some time pass in which all nodes send, or none. */
+    /** Advances the time while either all nodes send or none does. */
     private static void pass(VirtualCluster cluster, int ms, boolean isBusy) {
         for (int passed = 0; passed < ms; passed += TRAFFIC_MS) {
             cluster.runFor(TRAFFIC_MS);
@@ -45,7 +45,7 @@ class FailedMergesTest {
         return cluster.isRingOf(others) && cluster.isRingOf(outsider);
     }
 
-    /** After a minute attempts in vain take less than a third of the time, and ever less. */
+    /** After a minute, failed merge attempts take less than a third of the time, and that share keeps falling. */
     @ParameterizedTest
     @CsvSource({
         "3,1,2,false",
@@ -72,9 +72,9 @@ class FailedMergesTest {
         assertThat(cluster.runUntil(() -> isRingWithout(cluster, one) || isRingWithout(cluster, other), 30_000))
                 .isTrue();
         assertThat(cluster.node(one).log)
-                .anyMatch(line -> line.startsWith("This node and node " + other + " do not hear each other"));
+                .anyMatch(line -> line.startsWith("This node and node " + other + " cannot reach each other"));
         assertThat(cluster.node(other).log)
-                .anyMatch(line -> line.startsWith("This node and node " + one + " do not hear each other"));
+                .anyMatch(line -> line.startsWith("This node and node " + one + " cannot reach each other"));
 
         heal(cluster);
         assertThat(cluster.runUntil(cluster::isRingOfAll, 2000)).isTrue();
@@ -86,11 +86,12 @@ class FailedMergesTest {
         cut(cluster, 1, 2);
         cluster.runFor(30_000);
         assertThat(cluster.node(3).log)
-                .anyMatch(line -> line.matches("Node [12] and node [12] do not hear each other, though this node hears"
-                        + " both\\. Check the network between the two: .*"));
+                .anyMatch(line ->
+                        line.matches("Node [12] and node [12] cannot reach each other, although this node reaches"
+                                + " both\\. Check the network between the two: .*"));
     }
 
-    /** A node that comes and goes often is not taken for one that cannot come in. */
+    /** A node that often leaves and rejoins is not mistaken for one that cannot join. */
     @Test
     void restartsAndPartitionsTakeNoLonger() {
         VirtualCluster cluster = ringOf(3);
@@ -106,6 +107,6 @@ class FailedMergesTest {
             assertThat(cluster.runUntil(cluster::isRingOfAll, 2000)).isTrue();
         }
         assertThat(cluster.nodes())
-                .allSatisfy(node -> assertThat(node.log).noneMatch(line -> line.contains("do not hear each other")));
+                .allSatisfy(node -> assertThat(node.log).noneMatch(line -> line.contains("cannot reach each other")));
     }
 }

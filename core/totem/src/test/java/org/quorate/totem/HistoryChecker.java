@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 
 /**
- * Judges what the nodes of a cluster delivered by the rules of extended virtual synchrony (spec 20 §5.8, §12.1). Messages must be
- * unique texts that begin with their sender's id and a colon.
+ * Checks the deliveries of a cluster's nodes against the rules of extended virtual synchrony (spec 20 §5.8, §12.1).
+ * Messages must be unique texts that begin with their sender's id and a colon.
  */
 final class HistoryChecker {
-    /** What one node delivered from one regular configuration to the next. */
+    /** The deliveries of one node from one regular configuration to the next. */
     private record Era(
             int node,
             RingId ring,

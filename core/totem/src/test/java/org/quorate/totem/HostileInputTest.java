@@ -14,7 +14,10 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.CapturedMessages;
 import org.quorate.totem.wire.Header;
 
-/** Nothing that comes from the network throws, and a ring under such fire still orders messages. */
+/**
+ * Checks that no input from the network causes an exception, and that a ring flooded with such input still orders
+ * messages.
+ */
 class HostileInputTest {
     private static final int MUTANTS = 24_000;
 
@@ -22,7 +25,9 @@ class HostileInputTest {
         return LongStream.range(0, Long.getLong("quorate.seeds", 3)).map(i -> 20_240_601 + i);
     }
 
-    /** Nor do they break an invariant that a real node checks, which would let one packet stop it. */
+    /**
+     * Such input must also not violate an invariant that a real node checks, or a single packet could stop the node.
+     */
     @ParameterizedTest
     @MethodSource("seeds")
     void neitherNoiseNorMutatedMessagesThrow(long seed) {
@@ -50,7 +55,7 @@ class HostileInputTest {
         assertThat(cluster.node(1).totem().stats().rxMsgDropped()).isPositive();
     }
 
-    /** The ring id of the ring as it is, at the offset of an mcast or a token: such packets get far. */
+    /** Writes the current ring id at its offset in an mcast or a token, so that the packet passes the first checks. */
     private static void nameRing(byte[] packet, Totem totem) {
         if (packet.length < 50) {
             return;
@@ -153,7 +158,7 @@ class HostileInputTest {
         return changed;
     }
 
-    /** Spec 20 §2.9: seen on a live node, answered by it. */
+    /** A live corosync node was observed to answer these messages (spec 20 §2.9). */
     @Test
     void messagesOfTheOtherByteOrderAreUnderstood() {
         VirtualCluster cluster = new VirtualCluster(3);

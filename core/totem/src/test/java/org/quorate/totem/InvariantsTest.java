@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.BrokenInvariant;
 
-/** State is damaged by hand here; the simulation's mutations damage it by bugs. */
+/** Corrupts the state directly. The simulation's mutations corrupt it through injected bugs. */
 class InvariantsTest {
     private final VirtualCluster cluster = new VirtualCluster(1);
 
@@ -37,7 +37,7 @@ class InvariantsTest {
     void aFailedMemberInAnInstalledRingIsFound() {
         Totem totem = inRingOfThree();
         totem.ring().failed.add(2);
-        assertThatThrownBy(totem::check).hasMessageContainingAll("knows only its members", "failed [2]");
+        assertThatThrownBy(totem::check).hasMessageContainingAll("only its members in the proc set", "failed [2]");
     }
 
     @Test
@@ -45,6 +45,6 @@ class InvariantsTest {
         Totem totem = inRingOfThree();
         totem.ring().aru = ++totem.ring().highSeqReceived;
         totem.check();
-        assertThatThrownBy(totem::audit).hasMessageContaining("every message up to the aru is there");
+        assertThatThrownBy(totem::audit).hasMessageContaining("every message up to the aru is stored");
     }
 }

@@ -14,11 +14,11 @@ import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
 
-/** What a ring of Quorate nodes does, and no other (docs/operating/speed.md). */
+/** Tests the optimizations that apply only in a ring made up entirely of Quorate nodes (docs/operating/speed.md). */
 class KinTest {
     private static final int MAX_MESSAGES = 17;
 
-    /** Nothing is lost for good here, and a token is not repeated. */
+    /** A loss recovery that does nothing. These tests lose nothing permanently, so no token needs to be resent. */
     private static final class Unhurried implements LossRepair {
         @Override
         public void repeat(int targetNodeId, byte[] buffer, int offset, int length) {}
@@ -32,7 +32,11 @@ class KinTest {
         }
     }
 
-    /** @param mostInAVisit new packets; {@code afterToken} of all visits */
+    /**
+     * What a node has sent. {@code afterToken} is the total over all visits.
+     *
+     * @param mostInAVisit the largest number of new packets in one visit
+     */
     private record Sent(int mostInAVisit, int afterToken) {}
 
     private final VirtualCluster cluster = new VirtualCluster(3);
@@ -41,7 +45,9 @@ class KinTest {
         assertThat(cluster.runUntil(cluster::isRingOfAll, 30_000)).isTrue();
     }
 
-    /** Node 1 sends much, and every tenth of its packets to node 3 is lost, so that it makes them smaller. */
+    /**
+     * Makes node 1 send heavily while every tenth of its packets to node 3 is lost, so that it reduces its packet size.
+     */
     private Sent flood() {
         List<byte[]> packets = new ArrayList<>();
         cluster.filter = (from, to, packet) -> {
@@ -105,7 +111,7 @@ class KinTest {
         form();
     }
 
-    /** The node sends a message 50 µs after each of its own has come back. */
+    /** Makes the node send a message 50 µs after each of its own has been delivered. */
     private void converse(int id) {
         VirtualNode node = cluster.node(id);
         node.hook = delivery -> {

@@ -15,7 +15,7 @@ class MessagePoolTest {
         return IntStream.range(0, count).mapToObj(i -> pool.acquire(1000)).toList();
     }
 
-    /** What a burst needed is given up when it is over, what is in use again and again is kept. */
+    /** The buffers of a burst are dropped when it is over, while those in regular use are kept. */
     @Test
     void whatNobodyNeedsAnyMoreIsGivenUp() {
         List<MessageBuffer> burst = take(100);

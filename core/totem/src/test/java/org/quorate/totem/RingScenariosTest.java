@@ -20,7 +20,7 @@ import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MembJoin;
 import org.quorate.totem.wire.MessageType;
 
-/** The stories of the specification, each with the outcome and the lines an operator sees. */
+/** Runs the scenarios of the specification, and checks each outcome and the log lines that an operator sees. */
 class RingScenariosTest {
     private static VirtualCluster ringOf(int count) {
         VirtualCluster cluster = new VirtualCluster(count);
@@ -122,7 +122,10 @@ class RingScenariosTest {
         assertThat(last.change().joined()).containsExactly(3);
     }
 
-    /** Spec 20 §13.2: node 3 lacks messages when node 1 dies; node 2 sends them again inside messages of the new ring. */
+    /**
+     * Node 3 lacks messages when node 1 crashes, and node 2 retransmits them inside messages of the new ring (spec 20
+     * §13.2).
+     */
     @Test
     void recoveryBringsWhatTheDeadNodesLastMessagesWere() {
         VirtualCluster cluster = ringOf(3);
@@ -272,7 +275,7 @@ class RingScenariosTest {
         }
     }
 
-    /** Better.md row 2: rings that form fast are no pause. */
+    /** Rings that form in quick succession are not mistaken for a process pause (spec 20 §10.3). */
     @Test
     void onlyARealPauseFlushesJoins() {
         VirtualCluster cluster = ringOf(3);
@@ -293,7 +296,7 @@ class RingScenariosTest {
                 .anyMatch(line -> line.matches("Process pause detected for 1[12]\\d\\d\\d ms, .*"));
     }
 
-    /** Remedy 3 of spec 20 §5.4: a plain message of a ring I am still recovering. */
+    /** A node receives an unencapsulated message of a ring that it is still recovering (spec 20 §5.4, remedy 3). */
     @Test
     void aMemberThatIsOperationalTooEarlyDoesNotStallTheRing() {
         VirtualCluster cluster = new VirtualCluster(4);
@@ -316,7 +319,7 @@ class RingScenariosTest {
                 forged[0] = bytes;
                 two.arrive(bytes, two.generation());
             }
-            // the token never comes back, as when the others wait for what nobody sends
+            // The token never comes back, as happens when the others wait for a message that nobody sends.
             return forged[0] == null
                     || two.totem().state() != TotemState.RECOVERY
                     || Header.type(packet, 0) != MessageType.ORF_TOKEN.number();
@@ -328,7 +331,7 @@ class RingScenariosTest {
         assertThat(two.log).contains("entering GATHER state from 5(The token was lost in the RECOVERY state.).");
     }
 
-    /** What a synchronisation leaves unsent goes out when it is over, in whole messages. */
+    /** Messages left unsent during a synchronisation are sent, complete, when it is over. */
     @Test
     void messagesQueuedDuringSynchronizationAreNotLost() {
         VirtualCluster cluster = new VirtualCluster(6);
@@ -353,8 +356,9 @@ class RingScenariosTest {
     }
 
     /**
-     * A processor outside my ring that lists a failed one I do not: its list counts for nothing here, so its joins must neither
-     * be answered at once nor start the consensus timeout anew, or two such processors keep each other gathering for ever.
+     * A node outside the ring lists a failed node that this node does not. Its list is ignored, so its joins must
+     * neither be answered at once nor restart the consensus timeout. Otherwise two such nodes keep each other gathering
+     * forever.
      */
     @Test
     void joinsThatChangeNothingDoNotHoldUpConsensus() {
@@ -378,8 +382,8 @@ class RingScenariosTest {
     }
 
     /**
-     * Traffic of another ring arrives just when the representative has installed the new ring and the others have not: it must not
-     * break the ring up under them. Once the token has come round it leads to a gather as ever.
+     * Traffic from another ring arrives just when the representative has installed the new ring and the others have
+     * not. It must not break up the ring. Once the token has come around, it leads to a gather as usual.
      */
     @Test
     void nobodyFromOutsideBreaksUpARingThatIsNotInstalledByAll() {
@@ -403,8 +407,9 @@ class RingScenariosTest {
     }
 
     /**
-     * Three nodes start together: their rings of one are replaced within a ms. Where rings follow each other so fast, joins with
-     * failed lists of the ones before may be on their way, so nobody from outside is met in the first join period.
+     * Three nodes start together, so their single-node rings are replaced within a millisecond. When rings follow each
+     * other this fast, joins with outdated failed lists may be in flight, so outside nodes are ignored for the first
+     * join period.
      */
     @Test
     void aRingThatFollowsAShortLivedOneIsLeftAloneForAJoinPeriod() {
@@ -420,7 +425,7 @@ class RingScenariosTest {
         assertThat(one.totem().state()).isEqualTo(TotemState.GATHER);
     }
 
-    /** Of a node 9 that is in a ring of its own. */
+    /** Returns a message from node 9, which is in a ring of its own. */
     private static byte[] foreignMessage() {
         McastMessage mcast = new McastMessage();
         mcast.header.nodeId = 9;

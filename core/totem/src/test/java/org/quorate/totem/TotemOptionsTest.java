@@ -16,7 +16,7 @@ import org.quorate.config.key.TotemKeys;
 import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.MessageType;
 
-/** Options of the totem section that few clusters set, each by what it changes (spec 20 §9). */
+/** Tests the effect of each rarely used option of the totem section (spec 20 §9). */
 class TotemOptionsTest {
     private static final int NODES = 3;
     private static final TotemParameters PLAIN = VirtualCluster.parameters(NODES);
@@ -48,7 +48,7 @@ class TotemOptionsTest {
         assertThat(cluster.runUntil(() -> cluster.node(2).totem().state() == TotemState.GATHER, 20_000))
                 .isTrue();
         long noticedMs = (cluster.nowNanos() - crashed) / VirtualCluster.MS;
-        // seen at corosync 3.1.7 in an idle ring: a token that is held then still passes this node once
+        // As observed with corosync 3.1.7 in an idle ring, a token that is being held still passes this node once.
         assertThat(noticedMs).isBetween((long) timeoutMs - PLAIN.get(HOLD_MS), timeoutMs + PLAIN.get(HOLD_MS) + 1L);
         assertThat(timeoutMs + PLAIN.get(HOLD_MS)).isLessThan(PLAIN.get(TOKEN_MS) - PLAIN.get(TOKEN_RETRANSMIT_MS));
         assertThat(cluster.runUntil(() -> cluster.isRingOf(1, 2), 20_000)).isTrue();
@@ -112,8 +112,8 @@ class TotemOptionsTest {
     }
 
     /**
-     * In an idle ring that holds its token after two rounds, from sending a message that all others miss to its delivery at node 3:
-     * the request has to go past node 1, which holds the token.
+     * Measures the time from sending a message that all others miss to its delivery at node 3, in an idle ring that
+     * holds its token after two rotations. The request has to pass node 1, which holds the token.
      */
     private static long msToRepair(boolean cancelHold) {
         VirtualCluster cluster = ring(TotemParameters.of(

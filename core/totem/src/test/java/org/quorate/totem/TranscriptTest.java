@@ -9,8 +9,8 @@ import org.quorate.base.log.Level;
 import org.quorate.totem.wire.CapturedMessages;
 
 /**
- * Whole stories line by line: every packet, delivery and log line of every node, with virtual time in ms. A change of protocol
- * behaviour shows as a difference of these files.
+ * Compares whole scenarios line by line: every packet, delivery and log line of every node, with the virtual time in
+ * ms. A change in protocol behaviour shows up as a diff of these files.
  */
 class TranscriptTest {
     private static VirtualCluster recording(int count) {
@@ -52,7 +52,7 @@ class TranscriptTest {
         assertStory(cluster, "three-join-one-leaves");
     }
 
-    /** As in pcap/k1-recov: what only the survivors of a ring have is sent again in the new one. */
+    /** As in pcap/k1-recov, messages that only some survivors of a ring have are retransmitted in the new ring. */
     @Test
     void recoveryWithEncapsulatedMessages() {
         VirtualCluster cluster = recording(3);

@@ -14,13 +14,13 @@ import org.quorate.base.RandomSource;
 import org.quorate.config.TotemParameters;
 
 /**
- * Totem nodes over a network in memory, in virtual time: every packet is an event with a delay, and the seed decides about delay,
- * loss and duplication. One run depends on nothing but its seed and the calls of the test.
+ * Runs totem nodes on an in-memory network, in virtual time. Every packet is a delayed event, and the seed determines
+ * delay, loss and duplication. A run depends only on its seed and on the test's calls.
  */
 final class VirtualCluster {
     static final long MS = 1_000_000;
 
-    /** What can happen to packets between two nodes; ns and parts of a million. */
+    /** The network conditions between two nodes. Times are in ns and rates in parts per million. */
     static final class Weather {
         long minDelayNanos = 50_000;
         long maxDelayNanos = 300_000;
@@ -108,7 +108,7 @@ final class VirtualCluster {
 
     // ---------------------------------------------------------------- network
 
-    /** Cuts the network: each array is a side; nodes not named share one more. */
+    /** Partitions the network. Each array is one side, and the nodes that are not named form one more. */
     void partition(int[]... sides) {
         side.replaceAll((id, old) -> 0);
         for (int i = 0; i < sides.length; i++) {
@@ -171,7 +171,7 @@ final class VirtualCluster {
         runUntilNanos(() -> false, nowNanos + ms * MS);
     }
 
-    /** Whether the condition came true before that many ms had passed. */
+    /** Runs the cluster, and returns whether the condition became true within that many ms. */
     boolean runUntil(BooleanSupplier condition, long ms) {
         return runUntilNanos(condition, nowNanos + ms * MS);
     }
@@ -210,7 +210,7 @@ final class VirtualCluster {
 
     // ------------------------------------------------------------------ rings
 
-    /** Whether all these nodes share one operational, synchronised ring of exactly them. */
+    /** Returns whether exactly these nodes share one operational, synchronised ring. */
     boolean isRingOf(int... ids) {
         @Nullable VirtualNode first = null;
         for (int id : ids) {

@@ -30,13 +30,15 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
     private long storedSeq;
     private int seqOrigin;
 
-    /** Synchronisation of the services: a message to group sync from each member, then complete. */
+    /**
+     * Models the services' synchronisation, which completes once each member's message to the sync group has arrived.
+     */
     private int syncPending;
 
     boolean synchronizeByMessages;
     final List<String> log = new ArrayList<>();
     final List<Delivery> deliveries = new ArrayList<>();
-    /** Without one it is as corosync. */
+    /** Without loss recovery, the node behaves like corosync. */
     @Nullable
     LossRepair repair;
 
@@ -49,7 +51,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         void on(Delivery delivery);
     }
 
-    /** A message or configuration change as it was handed up. */
+    /** A delivered message or configuration change. */
     sealed interface Delivery {
         record Message(Group group, int sender, byte[] bytes, boolean synchronizing) implements Delivery {
             String text() {
@@ -59,7 +61,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
 
         record Change(ConfigurationChange change) implements Delivery {}
 
-        /** The process died here: what follows is another life. */
+        /** Marks a crash. The deliveries that follow belong to a new process. */
         record Crash() implements Delivery {}
     }
 
@@ -89,9 +91,9 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         return up;
     }
 
-    // ---------------------------------------------------------- what happens
+    // ------------------------------------------------------------- actions
 
-    /** Numbers of messages start above this in every ring. */
+    /** Makes the sequence numbers of messages start above this value in every ring. */
     void seqOrigin(int origin) {
         seqOrigin = origin;
     }
@@ -129,7 +131,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         paused = true;
     }
 
-    /** Overdue timers first, then what waits in the socket. */
+    /** Resumes the node, which runs its overdue timers first and then reads the packets in its socket. */
     void resume() {
         paused = false;
         timers.setNow(cluster.nowNanos());
@@ -197,7 +199,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         totem.check();
     }
 
-    // ---------------------------------------------------------- what it sees
+    // ------------------------------------------------------------- queries
 
     boolean isOperationalWith(int... ids) {
         return up
@@ -281,7 +283,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
 
     @Override
     public void onTokenSent() {
-        // nothing waits
+        // No work is waiting for the token.
     }
 
     @Override

@@ -8,15 +8,15 @@ import org.quorate.base.log.Level;
 import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.MessageType;
 
-/** A member that cannot take all that the others could send slows them, and the ring lives on. */
+/** Checks that a member that cannot keep up slows down the others, and that the ring survives. */
 class WindowTest {
     private static final int NODES = 3;
     private static final int SLOW = 2;
     private static final int MANY = 500;
     private static final long SECOND = 1000;
-    /** Of full load: enough to compare by. */
+    /** A period under full load that is long enough for a comparison. */
     private static final long SHORT = 100;
-    /** A packet of its own for each message. */
+    /** A message that is large enough to need its own packet. */
     private static final byte[] MESSAGE = new byte[40_000];
 
     private final VirtualCluster cluster = new VirtualCluster(5);
@@ -91,7 +91,7 @@ class WindowTest {
         assertThat(entered()).isEqualTo(rings);
     }
 
-    /** Nobody is declared failed for want of a message that others may not send again. */
+    /** No member may be declared failed because the closed window keeps the others from retransmitting a message. */
     @Test
     void lostMessagesAreSentAgainThroughAClosedWindow() {
         int[] lost = new int[1];

@@ -1,16 +1,19 @@
 package org.quorate.totem.queue;
 
-/** One whole totem message in pooled memory. It has one owner: a queue, or the code between two queues. */
+/**
+ * One complete totem message in pooled memory. It has a single owner: a queue, or the code that moves it between two
+ * queues.
+ */
 public final class MessageBuffer {
     public final byte[] bytes;
 
-    /** Where the message begins. */
+    /** The offset at which the message begins. */
     public int offset;
 
-    /** Bytes of the message. */
+    /** The length of the message, in bytes. */
     public int length;
 
-    /** How much of a send queue it takes while it waits there; see {@link SendQueue#weight}. */
+    /** The share of a send queue that the message occupies while it waits there; see {@link SendQueue#weight}. */
     public int weight;
 
     MessageBuffer(int capacity) {

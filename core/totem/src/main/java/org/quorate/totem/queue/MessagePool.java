@@ -3,15 +3,16 @@ package org.quorate.totem.queue;
 import java.util.Arrays;
 
 /**
- * Buffers for messages, made on demand and kept for the next ones: the queues have room for 16384 messages of 64 KiB, which
- * nobody may reserve, while a ring in good health holds some dozens. A few sizes, so that a small message does not sit in large
- * memory. What is idle is bounded; the rest goes back to the heap.
+ * Allocates message buffers on demand and keeps them for reuse. The queues have room for 16384 messages of 64 KiB,
+ * which is too much to preallocate, while a healthy ring holds a few dozen. There are several size classes, so that a
+ * small message does not occupy a large buffer. The number of idle buffers is bounded, and the rest are left to the
+ * garbage collector.
  */
 public final class MessagePool {
     private static final int[] CAPACITIES = {256, 1024, 4096, 16384, 69632};
     private static final int IDLE_BYTES_A_CAPACITY = 4 << 20;
 
-    /** Largest buffer, in bytes. */
+    /** The size of the largest buffer, in bytes. */
     public static final int MAX_CAPACITY = CAPACITIES[CAPACITIES.length - 1];
 
     private final Shelf[] shelves = new Shelf[CAPACITIES.length];
@@ -22,12 +23,15 @@ public final class MessagePool {
         }
     }
 
-    /** A buffer of at least {@code capacity} bytes, at most {@link #MAX_CAPACITY}; its offset and length are 0. */
+    /**
+     * Returns a buffer of at least {@code capacity} bytes, which must not exceed {@link #MAX_CAPACITY}. Its offset and
+     * length are 0.
+     */
     public MessageBuffer acquire(int capacity) {
         return shelves[shelfOf(capacity)].take();
     }
 
-    /** A buffer with a copy of these bytes. */
+    /** Returns a buffer with a copy of these bytes. */
     public MessageBuffer copyOf(byte[] source, int offset, int length) {
         MessageBuffer buffer = acquire(length);
         System.arraycopy(source, offset, buffer.bytes, 0, length);
@@ -35,12 +39,12 @@ public final class MessagePool {
         return buffer;
     }
 
-    /** Takes a buffer back; the caller forgets it. */
+    /** Returns a buffer to the pool. The caller must not use it afterwards. */
     public void release(MessageBuffer buffer) {
         shelves[shelfOf(buffer.bytes.length)].put(buffer);
     }
 
-    /** Gives up the buffers that nobody has needed since the last call. */
+    /** Drops the buffers that have not been needed since the last call. */
     public void trim() {
         for (Shelf shelf : shelves) {
             shelf.trim();
@@ -55,13 +59,13 @@ public final class MessagePool {
         return i;
     }
 
-    /** Idle buffers of one capacity. */
+    /** The idle buffers of one size class. */
     private static final class Shelf {
         private final int capacity;
         private final int bound;
         private MessageBuffer[] idle = new MessageBuffer[16];
         private int count;
-        /** How many were always idle since the last trim. */
+        /** The number of buffers that have been idle ever since the last trim. */
         private int unneeded;
 
         Shelf(int capacity, int bound) {
@@ -92,7 +96,8 @@ public final class MessagePool {
 
         void trim() {
             int kept = count - unneeded;
-            Arrays.fill(idle, kept, idle.length, null); // those that are out, too
+            Arrays.fill(
+                    idle, kept, idle.length, null); // This also clears the stale references to buffers that are in use.
             count = kept;
             unneeded = kept;
         }

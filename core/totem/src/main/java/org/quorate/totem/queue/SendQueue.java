@@ -3,7 +3,7 @@ package org.quorate.totem.queue;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that wait for the token, first in, first out. The bound is kept by those who add. */
+/** A FIFO queue of messages that wait for the token. Callers are responsible for limiting its size. */
 public final class SendQueue {
     private final MessagePool pool;
     private @Nullable MessageBuffer[] ring = new MessageBuffer[64];
@@ -19,7 +19,7 @@ public final class SendQueue {
         return size;
     }
 
-    /** The sum of the messages' weights, in a unit that those who add choose. */
+    /** Returns the sum of the messages' weights, in a unit that the callers choose. */
     public int weight() {
         return weight;
     }
@@ -39,7 +39,7 @@ public final class SendQueue {
         weight += message.weight;
     }
 
-    /** The oldest message, which the caller owns from now on. */
+    /** Removes and returns the oldest message, which the caller then owns. */
     public MessageBuffer remove() {
         MessageBuffer message = ring[first];
         if (size == 0 || message == null) {

@@ -1,13 +1,13 @@
 package org.quorate.totem.queue;
 
-/** Order of message and token numbers: u32 that wrap (spec 20 §3.6). */
+/** Compares message and token sequence numbers, which are u32 values that wrap around (spec 20 §3.6). */
 public final class Sequence {
     private static final int HALF = 0x80000000;
     private static final int SHIFT = 0x10000;
 
     private Sequence() {}
 
-    /** Whether a comes before b; 0xFFFFFFFF comes before 0. */
+    /** Returns whether a comes before b. 0xFFFFFFFF comes before 0. */
     public static boolean lt(int a, int b) {
         if (isUpper(a) || isUpper(b)) {
             return Integer.compareUnsigned(a - SHIFT, b - SHIFT) < 0;
@@ -15,7 +15,7 @@ public final class Sequence {
         return Integer.compareUnsigned(a, b) < 0;
     }
 
-    /** Whether a comes before b or is b. */
+    /** Returns whether a comes before b or equals it. */
     public static boolean lte(int a, int b) {
         return a == b || lt(a, b);
     }

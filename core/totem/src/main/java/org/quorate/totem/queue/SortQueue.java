@@ -3,11 +3,13 @@ package org.quorate.totem.queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The window of messages of one ring by number, from the first not yet released on (spec 20 §3.7). A slot holds a message or
- * counts the token visits at which it was missing.
+ * Holds a window of one ring's messages by sequence number, starting at the first one that has not been released (spec
+ * 20 §3.7). A slot holds a message, or counts the token visits at which it was missing.
  */
 public final class SortQueue {
-    /** Numbers in the window; a power of two, so that the slot of a number survives the wrap. */
+    /**
+     * The size of the window. It is a power of two, so that the mapping from numbers to slots survives the wraparound.
+     */
     public static final int WINDOW = 16384;
 
     private static final int MASK = WINDOW - 1;
@@ -21,7 +23,7 @@ public final class SortQueue {
         this.pool = pool;
     }
 
-    /** First number not yet released. */
+    /** Returns the first number that has not been released. */
     public int head() {
         return head;
     }
@@ -30,17 +32,17 @@ public final class SortQueue {
         return Integer.compareUnsigned(seq - head, WINDOW) < 0;
     }
 
-    /** The message of a number, or null if it is missing or out of range. */
+    /** Returns the message with this number, or null if it is missing or out of range. */
     public @Nullable MessageBuffer get(int seq) {
         return isInRange(seq) ? slots[seq & MASK] : null;
     }
 
-    /** Whether the number is in range and its message here. */
+    /** Returns whether the number is in range and its message is present. */
     public boolean contains(int seq) {
         return get(seq) != null;
     }
 
-    /** Takes over a message for a number in range whose slot is empty. */
+    /** Stores a message and takes ownership of it. The number must be in range and its slot empty. */
     public void put(int seq, MessageBuffer message) {
         if (!isInRange(seq) || slots[seq & MASK] != null) {
             throw new IllegalStateException("message " + Integer.toHexString(seq) + " does not fit in the window at "
@@ -50,12 +52,14 @@ public final class SortQueue {
         misses[seq & MASK] = 0;
     }
 
-    /** Counts one more visit without the message of a number in range and returns the count. */
+    /** Counts one more visit at which a message was missing, and returns the count. The number must be in range. */
     public int countMiss(int seq) {
         return ++misses[seq & MASK];
     }
 
-    /** Frees all messages up to and including a number in range; {@link #head()} is the next one. */
+    /**
+     * Frees all messages up to and including this number, if it is in range. {@link #head()} is then the next number.
+     */
     public void release(int seq) {
         if (!isInRange(seq)) {
             return;
@@ -65,7 +69,7 @@ public final class SortQueue {
         }
     }
 
-    /** Empties it for a new ring whose first message has the number after {@code origin}. */
+    /** Empties the queue for a new ring, whose first message has the number after {@code origin}. */
     public void clear(int origin) {
         for (int i = 0; i < WINDOW; i++) {
             freeHead();

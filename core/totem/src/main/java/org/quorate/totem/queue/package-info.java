@@ -1,4 +1,4 @@
-/** Message buffers and the queues that hold them: what was received, what waits to be sent (spec 20 §3). */
+/** Provides message buffers and the queues that hold received and outgoing messages (spec 20 §3). */
 @NullMarked
 package org.quorate.totem.queue;
 

@@ -4,8 +4,8 @@ import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
 /**
- * Goes twice round the ring that is being formed: the first pass collects what each member has of its old ring, the second
- * tells it to all (spec 20 §2.7).
+ * The commit token, which travels twice around the ring that is being formed (spec 20 §2.7). The first pass collects
+ * each member's state from its old ring, and the second distributes it to all members.
  *
  * <pre>
  * 13 u32 token_seq
@@ -18,7 +18,7 @@ import org.quorate.base.wire.Endian;
  *    n × u64 incarnation, only if every member has one
  * </pre>
  *
- * <p>The incarnations are Quorate's addition, which no corosync gets to see.
+ * <p>The incarnations are a Quorate extension that is never sent to corosync.
  */
 public final class CommitToken {
     private static final int TOKEN_SEQ_AT = 13;
@@ -29,7 +29,7 @@ public final class CommitToken {
     private static final int ADDR_AT = 41;
     private static final int ENTRY_BYTES = 24;
 
-    /** Largest commit token we send, in bytes. */
+    /** The size of the largest commit token that this node sends, in bytes. */
     public static final int MAX_BYTES = ADDR_AT + MembJoin.MAX_PROCESSORS * (4 + ENTRY_BYTES + Long.BYTES);
 
     public final Header header = new Header();
@@ -43,7 +43,7 @@ public final class CommitToken {
     /** The incarnation of each member in the order of {@link #addr}; empty if one of them has none. */
     public long[] incarnations = {};
 
-    /** What one member reports of its old ring; zero while unfilled. */
+    /** One member's state from its old ring. It is all zeros until the member fills it in. */
     public static final class Entry {
         public RingId ringId = RingId.NONE;
         public int aru;
@@ -109,7 +109,7 @@ public final class CommitToken {
         return end + incarnations.length * Long.BYTES;
     }
 
-    /** A fresh one, all entries empty (spec 20 §4.5). */
+    /** Creates a token in which all entries are empty (spec 20 §4.5). */
     public static CommitToken create(RingId ring, int[] members) {
         CommitToken token = new CommitToken();
         token.ringId = ring;
@@ -121,7 +121,10 @@ public final class CommitToken {
         return token;
     }
 
-    /** Whether the members are strictly ascending and the representative is the lowest: nobody correct sends another. */
+    /**
+     * Returns whether the members are in strictly ascending order and the representative is the lowest, as in every
+     * token from a correct node.
+     */
     public boolean isWellFormed() {
         if (addr.length == 0 || addr[0] == 0 || addr[0] != ringId.rep()) {
             return false;
@@ -134,7 +137,7 @@ public final class CommitToken {
         return ringId.seq() >= 0 && ringId.seq() < MembJoin.RING_SEQ_LIMIT;
     }
 
-    /** Position of a node in the ring order, -1 if it is no member. */
+    /** Returns the position of a node in the ring order, or -1 if it is not a member. */
     public int indexOf(int nodeId) {
         for (int i = 0; i < addr.length; i++) {
             if (addr[i] == nodeId) {
@@ -146,7 +149,7 @@ public final class CommitToken {
 
     private static Entry decodeEntry(byte[] buffer, int at, Endian order) {
         Entry entry = new Entry();
-        // an unfilled entry is never converted (spec 20 §2.9); zero or garbage, nobody looks at it
+        // An unfilled entry is never byte-swapped (spec 20 §2.9). It may hold zeros or garbage, and nothing reads it.
         Endian effective = order.getInt(buffer, at) == 0 ? Endian.LITTLE : order;
         entry.ringId = ringIdAt(buffer, at, effective);
         entry.aru = effective.getInt(buffer, at + 12);

@@ -19,10 +19,10 @@ public final class Header {
     public static final int BYTES = 13;
     public static final int VERSION = 3;
 
-    /** {@code encapsulated} of an mcast that carries an old-ring message. */
+    /** The value of {@code encapsulated} in an mcast that carries a message of an old ring. */
     public static final int ENCAPSULATED = 1;
 
-    /** {@code encapsulated} of an ordinary mcast. */
+    /** The value of {@code encapsulated} in an ordinary mcast. */
     public static final int NOT_ENCAPSULATED = 2;
 
     private static final int MAGIC = 0xC070;
@@ -37,7 +37,10 @@ public final class Header {
     public int nodeId;
     public int targetNodeId;
 
-    /** The byte order the magic shows, or null if it is none of ours; at least 2 bytes must be there. */
+    /**
+     * Returns the byte order that the magic number shows, or null if it is not totem's. The buffer must have at least 2
+     * bytes.
+     */
     public static @Nullable Endian byteOrder(byte[] buffer, int offset) {
         if (Endian.LITTLE.getU16(buffer, offset + MAGIC_AT) == MAGIC) {
             return Endian.LITTLE;
@@ -49,7 +52,7 @@ public final class Header {
         return Endian.getU8(buffer, offset + VERSION_AT);
     }
 
-    /** The type as the signed byte it is. */
+    /** Returns the type as a signed byte. */
     public static int type(byte[] buffer, int offset) {
         return buffer[offset + TYPE_AT];
     }

@@ -4,7 +4,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
 /**
- * "Release the held token, I have something to send" (spec 20 §2.8).
+ * The message with which a node that has something to send asks for the held token to be released (spec 20 §2.8).
  *
  * <pre>
  * 13 u32 ring rep, 17 u64 ring seq   never converted: a cancel of the other byte order matches no ring (spec 20 §2.9)

@@ -5,7 +5,7 @@ import org.quorate.base.wire.Endian;
 
 /**
  * An ordered message (spec 20 §2.4): a totempg packet, or in recovery a whole message of an old ring. It is stored and
- * retransmitted byte for byte as it came, so this class only reads and writes the fields before the payload.
+ * retransmitted byte for byte as it was received, so this class only reads and writes the fields before the payload.
  *
  * <pre>
  * 13 u32 system_from    originator
@@ -18,7 +18,7 @@ import org.quorate.base.wire.Endian;
  * </pre>
  */
 public final class McastMessage {
-    /** Bytes before the payload. */
+    /** The number of bytes before the payload. */
     public static final int HEADER_BYTES = 45;
 
     private static final int SYSTEM_FROM_AT = 13;
@@ -74,7 +74,7 @@ public final class McastMessage {
         return ringSeq == ring.seq() && ringRep == ring.rep();
     }
 
-    /** The originator of a stored message. */
+    /** Returns the originator of a stored message. */
     public static int systemFrom(byte[] buffer, int offset, Endian order) {
         return order.getInt(buffer, offset + SYSTEM_FROM_AT);
     }

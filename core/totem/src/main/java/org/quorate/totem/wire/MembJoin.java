@@ -3,7 +3,8 @@ package org.quorate.totem.wire;
 import org.quorate.base.wire.Endian;
 
 /**
- * What a node in gather knows (spec 20 §2.6); with {@code nodeid} 0 in the header it is a leave message.
+ * The join message, which carries the proc and failed sets of a node in GATHER (spec 20 §2.6). With {@code nodeid} 0
+ * in the header, it is a leave message.
  *
  * <pre>
  * 13 u32 system_from
@@ -14,19 +15,25 @@ import org.quorate.base.wire.Endian;
  * .. u64 incarnation, only if it is not 0
  * </pre>
  *
- * <p>The incarnation is Quorate's addition. corosync does not send it and ignores bytes behind the lists.
+ * <p>The incarnation is a Quorate extension. corosync does not send it and ignores any bytes after the lists.
  */
 public final class MembJoin {
-    /** Most processors of a cluster, so of each list. */
+    /** The maximum number of nodes in a cluster, and therefore in each list. */
     public static final int MAX_PROCESSORS = 384;
 
-    /** Ring sequences at or above this come from a broken or hostile node: the next ones would wrap. */
+    /**
+     * Ring sequences at or above this limit come from a broken or hostile node, because their successors would wrap
+     * around.
+     */
     public static final long RING_SEQ_LIMIT = 1L << 62;
 
-    /** In the header's {@code encapsulated}, which is 0 in corosync's joins. */
+    /** The mark of a Quorate node in the header's {@code encapsulated} field, which is 0 in corosync's joins. */
     public static final int OF_QUORATE = 'Q';
 
-    /** In the place of {@link #OF_QUORATE} in the joins of a tentative gather, which follows an exit notice (docs/operating/failures.md#crashed). */
+    /**
+     * The mark that replaces {@link #OF_QUORATE} in the joins of a tentative gather, which follows an exit notice
+     * (docs/operating/failures.md#crashed).
+     */
     public static final int TENTATIVE = 'X';
 
     private static final int SYSTEM_FROM_AT = 13;
@@ -35,7 +42,7 @@ public final class MembJoin {
     private static final int RING_SEQ_AT = 25;
     private static final int LISTS_AT = 33;
 
-    /** Largest join we send, in bytes. */
+    /** The size of the largest join that this node sends, in bytes. */
     public static final int MAX_BYTES = LISTS_AT + 2 * MAX_PROCESSORS * 4 + Long.BYTES;
 
     public final Header header = new Header();
@@ -90,12 +97,17 @@ public final class MembJoin {
         return header.nodeId == 0;
     }
 
-    /** Whether this is a leave message that the sender's machine sent after the process had exited. Only those name an incarnation. */
+    /**
+     * Returns whether this is a leave message that the sender's machine sent after the process had exited. No other
+     * leave message has an incarnation.
+     */
     public boolean isExitNotice() {
         return isLeave() && incarnation != 0;
     }
 
-    /** Whether the sender is in a tentative gather, so that its failed list has only processes that have exited. */
+    /**
+     * Returns whether the sender is in a tentative gather, so that its failed list has only processes that have exited.
+     */
     public boolean isTentative() {
         return !isLeave() && header.encapsulated == TENTATIVE;
     }

@@ -4,7 +4,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
 /**
- * "This ring exists" from the representative of a quiet ring (spec 20 §2.5).
+ * The message with which the representative of an idle ring announces that ring to other nodes (spec 20 §2.5).
  *
  * <pre>
  * 13 u32 system_from

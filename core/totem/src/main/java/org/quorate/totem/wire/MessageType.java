@@ -3,7 +3,7 @@ package org.quorate.totem.wire;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Message types with their numbers on the wire, ascending (spec 20 §2.2). */
+/** The message types, in ascending order of their numbers on the wire (spec 20 §2.2). */
 public enum MessageType {
     ORF_TOKEN(0),
     MCAST(1),
@@ -12,7 +12,7 @@ public enum MessageType {
     MEMB_COMMIT_TOKEN(4),
     TOKEN_HOLD_CANCEL(5);
 
-    /** How many there are; the numbers are 0 to one less. */
+    /** The number of types. They are numbered from 0. */
     public static final int COUNT = 6;
 
     private static final MessageType[] BY_NUMBER = values();
@@ -23,21 +23,21 @@ public enum MessageType {
         this.number = number;
     }
 
-    /** The number on the wire. */
+    /** Returns the number on the wire. */
     public int number() {
         return number;
     }
 
     /**
-     * The type of a number, or null for a number nobody defined.
+     * Returns the type with this number, or null if there is none.
      *
-     * @param number the signed byte of the header
+     * @param number the signed byte from the header
      */
     public static @Nullable MessageType of(int number) {
         return number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
     }
 
-    /** As log lines name it, for example {@code orf_token}. */
+    /** Returns the name that is used in log lines, for example {@code orf_token}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

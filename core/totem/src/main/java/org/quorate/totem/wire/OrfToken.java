@@ -4,7 +4,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
 /**
- * The token (spec 20 §2.3). One instance is decoded into and encoded from for life: nothing is allocated at a visit.
+ * The token (spec 20 §2.3). One instance is reused for all decoding and encoding, so a visit allocates nothing.
  *
  * <pre>
  * 13 u32 seq            highest message number assigned
@@ -20,10 +20,10 @@ import org.quorate.base.wire.Endian;
  * </pre>
  */
 public final class OrfToken {
-    /** Most retransmission requests one token carries. */
+    /** The maximum number of retransmit requests in one token. */
     public static final int MAX_REQUESTS = 30;
 
-    /** Largest token accepted, in bytes. */
+    /** The size of the largest token that is accepted, in bytes. */
     public static final int MAX_ACCEPTED_BYTES = 1500;
 
     private static final int SEQ_AT = 13;
@@ -39,7 +39,7 @@ public final class OrfToken {
     private static final int REQUESTS_AT = 57;
     private static final int REQUEST_BYTES = 16;
 
-    /** Largest token we send, in bytes. */
+    /** The size of the largest token that this node sends, in bytes. */
     public static final int MAX_BYTES = REQUESTS_AT + MAX_REQUESTS * REQUEST_BYTES;
 
     public final Header header = new Header();
@@ -114,9 +114,9 @@ public final class OrfToken {
     }
 
     /**
-     * Makes it the first token of a ring (spec 20 §5.3).
+     * Initializes this as the first token of a ring (spec 20 §5.3).
      *
-     * @param origin the number before the first message, 0
+     * @param origin the sequence number before the first message, normally 0
      */
     public void initialize(RingId ring, int origin, boolean retransmitting) {
         header.encapsulated = 0;
@@ -141,7 +141,7 @@ public final class OrfToken {
         return requestCount;
     }
 
-    /** Sequence number of request {@code i}. */
+    /** Returns the sequence number of request {@code i}. */
     public int requestSeq(int i) {
         return requestSeq[i];
     }
@@ -150,7 +150,7 @@ public final class OrfToken {
         return requestRingSeq[i] == ring.seq() && requestRep[i] == ring.rep();
     }
 
-    /** Whether this number is asked for already; the ring is not compared (spec 20 §5.2.2). */
+    /** Returns whether this number has already been requested. The ring id is not compared (spec 20 §5.2.2). */
     public boolean requests(int number) {
         for (int i = 0; i < requestCount; i++) {
             if (requestSeq[i] == number) {

@@ -1,4 +1,4 @@
-/** The six messages of the ring protocol, byte for byte (spec 20 §2). */
+/** Encodes and decodes the six messages of the ring protocol (spec 20 §2). */
 @NullMarked
 package org.quorate.totem.wire;
 

@@ -64,7 +64,7 @@ public final class CapturedMessages {
         return resource("vectors/msg/" + name + ".bin");
     }
 
-    /** Field names and unsigned values, those of a message carried inside excepted. */
+    /** Returns the field names and unsigned values, except those of an encapsulated message. */
     public static NavigableMap<String, Long> fields(String name) {
         TreeMap<String, Long> fields = new TreeMap<>();
         try {
@@ -81,7 +81,10 @@ public final class CapturedMessages {
         return fields;
     }
 
-    /** The message as a machine of the other byte order would send it: each field reversed where the table says it is. */
+    /**
+     * Returns the message as a machine of the other byte order would send it, with the bytes of each field in the table
+     * reversed.
+     */
     public static byte[] inOtherByteOrder(String name) {
         byte[] swapped = bytes(name);
         try {

@@ -38,7 +38,7 @@ class GoldenMessagesTest {
     void theOtherByteOrderDecodesToTheSame(String name) {
         NavigableMap<String, Long> fields = decode(CapturedMessages.bytes(name), Endian.LITTLE);
         if (Header.type(CapturedMessages.bytes(name), 0) == MessageType.TOKEN_HOLD_CANCEL.number()) {
-            return; // never converted (spec 20 §2.9)
+            return; // This field is never byte-swapped (spec 20 §2.9).
         }
         byte[] swapped = CapturedMessages.inOtherByteOrder(name);
         assertThat(Header.byteOrder(swapped, 0)).isEqualTo(Endian.BIG);
