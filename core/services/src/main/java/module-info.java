@@ -1,4 +1,4 @@
-/** The service engines between nodes: sync, cpg, quorum, votequorum, cfg, cmap (spec 30). */
+/** Implements the service engines that run between nodes: sync, cpg, quorum, votequorum, cfg and cmap (spec 30). */
 module org.quorate.services {
     requires transitive org.quorate.base;
     requires transitive org.quorate.config;

@@ -5,7 +5,7 @@ import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.OrderedSender;
 
-/** Decides whether a client request may run now: the one place where this is decided (spec 30 §1.8). */
+/** Decides whether a client request may run now. No other class makes this decision (spec 30 §1.8). */
 public final class RequestGate {
     private final OrderedSender sender;
     private final ServiceChannel channel;
@@ -17,12 +17,14 @@ public final class RequestGate {
     }
 
     /**
-     * Whether a request may be handed to its service. All services with clients work without quorum, so quorum plays no part.
+     * Checks whether a request may be passed to its service. Quorum plays no part, because all services that have
+     * clients work without it.
      *
-     * @param function number of the request
-     * @param requestBytes its length
-     * @return {@link StatusCode#OK}; {@link StatusCode#INVALID_PARAM} for an unknown function or a request no message could carry;
-     *     {@link StatusCode#TRY_AGAIN} while a synchronisation runs or the ring's queue has no room
+     * @param function the function number of the request
+     * @param requestBytes the length of the request
+     * @return {@link StatusCode#OK}; {@link StatusCode#INVALID_PARAM} for an unknown function or a request that is too
+     *     large for any message; {@link StatusCode#TRY_AGAIN} during a synchronisation or while the ring's send queue
+     *     is full
      */
     public StatusCode permission(ServiceId service, int function, int requestBytes) {
         if (function < 0
@@ -38,7 +40,7 @@ public final class RequestGate {
         return mayRun ? StatusCode.OK : StatusCode.TRY_AGAIN;
     }
 
-    /** Whether a synchronisation runs, or none has been completed yet. */
+    /** Returns whether a synchronisation is in progress, or none has completed yet. */
     public boolean isInSync() {
         return inSync;
     }

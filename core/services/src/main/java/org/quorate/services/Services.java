@@ -42,11 +42,11 @@ import org.quorate.totem.OrderedSender;
 import org.quorate.totem.TotemListener;
 
 /**
- * All service engines of a node: loads them, hands them messages and configuration changes, synchronises them, unloads them
- * (spec 30 §1). Belongs to the node's thread; every call is one input.
+ * Manages all service engines of a node: loads them, dispatches messages and configuration changes to them,
+ * synchronises them and unloads them (spec 30 §1). Only the node's thread may use it, and every call is one input.
  */
 public final class Services implements TotemListener {
-    /** Exit status of a node whose services cannot be loaded (spec 30 §1.10). */
+    /** The exit status of a node whose services cannot be loaded (spec 30 §1.10). */
     public static final int EXIT_SERVICE_INIT = 20;
 
     private static final String VOTEQUORUM_PROVIDER = "corosync_votequorum";
@@ -71,7 +71,7 @@ public final class Services implements TotemListener {
     private final QuorumService quorumService;
     private final VotequorumService votequorumService;
 
-    /** By number; iteration is in ascending order. */
+    /** The loaded services, which are iterated in ascending order of service number. */
     private final Map<ServiceId, ServiceEngine> loaded = new EnumMap<>(ServiceId.class);
 
     private boolean started;
@@ -79,8 +79,10 @@ public final class Services implements TotemListener {
     private long malformedMessages;
 
     /**
-     * @param allowUnsafeQuorum accept quorum configurations with which two partitions can be quorate at once, as the original
-     *     does (docs/operating/differences.md 1)
+     * Creates the services without loading them.
+     *
+     * @param allowUnsafeQuorum whether to accept, as corosync does, quorum configurations that allow split brain
+     *     (docs/operating/differences.md 1)
      */
     public Services(
             int localNodeId,
@@ -111,7 +113,7 @@ public final class Services implements TotemListener {
     }
 
     /**
-     * Looks at the invariants that are cheap; for the end of each input.
+     * Checks the cheap invariants. It is meant for the end of each input.
      *
      * @throws org.quorate.base.BrokenInvariant if one does not hold
      */
@@ -120,7 +122,7 @@ public final class Services implements TotemListener {
         cpgService.check();
     }
 
-    /** As {@link #check}, for the other invariants. */
+    /** Checks the remaining invariants, in the same way as {@link #check}. */
     public void audit() {
         votequorumService.audit();
         cpgService.audit();
@@ -162,7 +164,7 @@ public final class Services implements TotemListener {
         return new StartResult.Started();
     }
 
-    /** Quorum loads its provider inside its own start. */
+    /** Loads the quorum service together with its provider, and returns the error if the provider cannot start. */
     private @Nullable ConfigurationError loadQuorum() {
         String provider = cmap.getString("quorum.provider");
         if (provider != null) {
@@ -209,8 +211,8 @@ public final class Services implements TotemListener {
     // ---------------------------------------------------------------------------------------------------
 
     /**
-     * Unloads the next service. Call again, with the ring still running in between, until {@code false}: what a service says as it
-     * goes must reach the others.
+     * Unloads the next service. Call it repeatedly until it returns {@code false}, and keep the ring running in
+     * between, because the messages that a service sends while it stops must reach the other nodes.
      *
      * @return whether a service was unloaded
      */
@@ -248,7 +250,7 @@ public final class Services implements TotemListener {
     // --- from totem
     // -----------------------------------------------------------------------------------------------------
 
-    /** §1.6 */
+    /** Handles a configuration change (spec 30 §1.6). */
     @Override
     public void onConfigurationChange(ConfigurationChange change) {
         if (!started) {
@@ -308,7 +310,7 @@ public final class Services implements TotemListener {
         }
     }
 
-    /** §1.5 */
+    /** Dispatches a message to its service (spec 30 §1.5). */
     private void dispatch(int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
         if (length < ServiceHeader.BYTES) {
             onMalformed(senderNodeId, "header", length);
@@ -365,7 +367,7 @@ public final class Services implements TotemListener {
     private void onSynchronized(RingId ringId) {
         sender.synchronizationComplete();
         if (stopping) {
-            // the services that were left have agreed, but nobody is to be served any more
+            // The remaining services have synchronised, but no clients are served during shutdown.
             return;
         }
         log.log(
@@ -385,29 +387,29 @@ public final class Services implements TotemListener {
     // --- for the layers above
     // -------------------------------------------------------------------------------------------
 
-    /** Brings {@code runtime.services.*} up to date; also done every 1.5 s. */
+    /** Updates {@code runtime.services.*}. This is also done every 1.5 s. */
     public void publishCounters() {
         for (ServiceId service : loaded.keySet()) {
             counters.publish(service);
         }
     }
 
-    /** Messages dropped because they were too short or contradicted themselves. */
+    /** Returns the number of messages that were dropped because they were too short or inconsistent. */
     public long malformedMessages() {
         return malformedMessages;
     }
 
-    /** Whether the service is loaded: its clients are served, its messages heeded. */
+    /** Returns whether the service is loaded, so that its clients are served and its messages are processed. */
     public boolean isLoaded(ServiceId service) {
         return loaded.containsKey(service);
     }
 
-    /** The services still loaded, in ascending order. */
+    /** Returns the services that are still loaded, in ascending order. */
     public List<ServiceId> loadedServices() {
         return new ArrayList<>(loaded.keySet());
     }
 
-    /** What every client request has to pass. */
+    /** Returns the gate that every client request has to pass. */
     public RequestGate gate() {
         return gate;
     }
@@ -428,7 +430,10 @@ public final class Services implements TotemListener {
         return quorumService;
     }
 
-    /** Answers only while {@link #isLoaded} votequorum, that is when it is the configured quorum provider. */
+    /**
+     * Returns the votequorum service. It works only while it {@link #isLoaded}, that is, if it is the configured quorum
+     * provider.
+     */
     public VotequorumService votequorum() {
         return votequorumService;
     }
@@ -450,7 +455,10 @@ public final class Services implements TotemListener {
         }
     }
 
-    /** A service whose number others know but which does nothing in a ring: its messages are taken and ignored. */
+    /**
+     * A placeholder for a service whose number other nodes know, but which does nothing in the ring. Its messages are
+     * accepted and ignored.
+     */
     private record UnservedEngine(ServiceId id) implements ServiceEngine {
         @Override
         public boolean onMessage(int function, int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
@@ -459,7 +467,7 @@ public final class Services implements TotemListener {
 
         @Override
         public void stop() {
-            // nothing runs
+            // There is nothing to stop.
         }
     }
 }

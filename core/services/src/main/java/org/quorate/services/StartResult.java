@@ -2,17 +2,17 @@ package org.quorate.services;
 
 import org.quorate.config.error.ConfigurationError;
 
-/** How {@link Services#start} ended. */
+/** The result of {@link Services#start}. */
 public sealed interface StartResult {
     /** All services are loaded. */
     record Started() implements StartResult {}
 
     /**
-     * A service could not be loaded; the node has to end, without a leave.
+     * A service could not be loaded, so the node has to exit without sending a leave message.
      *
-     * @param service loader name, for example {@code corosync_quorum}
-     * @param error why the service refuses its configuration
-     * @param exitStatus of the process: 20
+     * @param service the loader name, for example {@code corosync_quorum}
+     * @param error why the service rejects its configuration
+     * @param exitStatus the exit status of the process, 20
      */
     record Failed(String service, ConfigurationError error, int exitStatus) implements StartResult {}
 }

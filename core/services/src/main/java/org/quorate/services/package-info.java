@@ -1,4 +1,7 @@
-/** What the service engines say to each other and do, driven by ordered messages and configuration changes (spec 30). */
+/**
+ * Implements the service engines and the messages between them. They are driven by ordered messages and configuration
+ * changes (spec 30).
+ */
 @NullMarked
 package org.quorate.services;
 

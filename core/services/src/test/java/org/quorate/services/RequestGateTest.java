@@ -13,7 +13,7 @@ import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
 
-/** Which requests of clients wait, and which are wrong (spec 30 §1.8). */
+/** Tests which client requests have to wait and which are invalid (spec 30 §1.8). */
 class RequestGateTest {
     private static final int CPG_MCAST = 2;
     private static final int CPG_JOIN = 0;

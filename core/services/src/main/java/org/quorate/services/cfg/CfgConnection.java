@@ -1,8 +1,8 @@
 package org.quorate.services.cfg;
 
-/** One client of cfg. */
+/** The state of one client of the cfg service. */
 public final class CfgConnection {
-    /** What a tracker has answered to the running shutdown negotiation. */
+    /** A tracking client's answer in the current shutdown negotiation. */
     enum Answer {
         NONE,
         YES,
@@ -11,7 +11,7 @@ public final class CfgConnection {
 
     final CfgListener listener;
     boolean tracking;
-    /** Asked in the running negotiation. */
+    /** Whether the client was asked in the current negotiation. */
     boolean asked;
 
     Answer answer = Answer.NONE;

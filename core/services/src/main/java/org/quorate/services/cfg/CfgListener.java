@@ -1,12 +1,14 @@
 package org.quorate.services.cfg;
 
-/** What a tracking client of cfg is asked. Must not call back into the service from within. */
+/** Receives the requests to a tracking client of cfg. It must not call into the service from within a callback. */
 @FunctionalInterface
 public interface CfgListener {
     /**
-     * The node is to be shut down: answer with {@link CfgService#replyToShutdown} within {@code cfg.shutdown_timeout}.
+     * Asks whether the node may shut down. The client must answer with {@link CfgService#replyToShutdown} within
+     * {@code cfg.shutdown_timeout}.
      *
-     * @param flags of the request, {@link ShutdownNegotiation#REQUEST} or {@link ShutdownNegotiation#REGARDLESS}
+     * @param flags the flags of the request, {@link ShutdownNegotiation#REQUEST} or
+     *     {@link ShutdownNegotiation#REGARDLESS}
      */
     void onShutdownRequest(int flags);
 }

@@ -6,7 +6,7 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * The small messages of cfg (spec 30 §6.1).
+ * Encodes and decodes the small messages of cfg (spec 30 §6.1).
  *
  * <pre>
  * function 0  ring re-enable  header, message source @16     32 bytes, never sent
@@ -42,7 +42,7 @@ final class CfgMessages {
         return message;
     }
 
-    /** Which waiting request of the sender a reload belongs to. */
+    /** Returns the source of a reload message, which identifies the sender's pending request. */
     static MessageSource reloadSource(Endian order, byte[] buffer, int offset) {
         return MessageSource.get(order, buffer, offset + BODY);
     }

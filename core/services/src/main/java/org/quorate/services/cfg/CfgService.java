@@ -23,13 +23,16 @@ import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 
-/** Reload, kill, shutdown and crypto changes, agreed between nodes (spec 30 §6). */
+/**
+ * Implements the cfg service, which coordinates reloads, kills, shutdowns and crypto changes between nodes (spec 30
+ * §6).
+ */
 public final class CfgService implements ServiceEngine {
     private static final String RELOADING = "config.reload_in_progress";
     private static final String TOTEM_RELOADING = "config.totemconfig_reload_in_progress";
     private static final String RELOAD_STATUS = "config.reload_status";
     private static final int KILLED_STATUS = 255;
-    /** Reloads one node can be waiting for; a further one is told to try again. */
+    /** The maximum number of pending reloads on one node. Any further request gets TRY_AGAIN. */
     private static final int MAX_WAITING_RELOADS = 64;
 
     private final int localNodeId;
@@ -79,7 +82,7 @@ public final class CfgService implements ServiceEngine {
     public boolean onMessage(int function, int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
         switch (function) {
             case CfgMessages.RING_REENABLE -> {
-                // nobody sends it any more, and it never had an effect here
+                // This message is no longer sent, and it never had an effect here.
             }
             case KillNode.FUNCTION -> {
                 KillNode kill = KillNode.decode(order, buffer, offset, length);
@@ -133,7 +136,10 @@ public final class CfgService implements ServiceEngine {
         }
     }
 
-    /** §6.2. The keys in progress are reset after a failure too: with them set the node would ignore every later change. */
+    /**
+     * Handles a reload message (spec 30 §6.2). The in-progress keys are also reset after a failure, because the node
+     * would otherwise ignore every later change.
+     */
     private void onReload(int senderNodeId, MessageSource source) {
         log.log(
                 EventData.of(EventCode.RELOAD_REQUESTED).withNode(senderNodeId),
@@ -167,13 +173,16 @@ public final class CfgService implements ServiceEngine {
     // --- crypto changes, §6.3
     // ----------------------------------------------------------------------------------------------------
 
-    /** The ring has these members from now on. */
+    /** Records the ring's new members. */
     public void onMembers(int[] members) {
         cryptoChange.onMembers(Arrays.stream(members).boxed().toList());
         goOnWithCryptoChange();
     }
 
-    /** Phase 1 of a member may wait behind all it has to send; that it has the reload is known sooner. */
+    /**
+     * Begins a crypto change. A member's phase 1 message may wait behind everything else that it has to send, so safe
+     * delivery is used to learn sooner that all members have received the reload.
+     */
     private void beginCryptoChange() {
         int change = cryptoChange.begin();
         sendCryptoPhase(CfgMessages.PHASE_ACTIVATE);
@@ -227,24 +236,27 @@ public final class CfgService implements ServiceEngine {
         return new CfgConnection(listener);
     }
 
-    /** The client is gone: it counts as agreeing to a shutdown others ask for, and its own request is called off. */
+    /**
+     * Handles a client's disconnect. The client counts as agreeing to a shutdown that others requested, and its own
+     * request is cancelled.
+     */
     public void disconnect(CfgConnection connection) {
         negotiation.disconnect(connection);
     }
 
-    /** Always {@link StatusCode#OK}. */
+    /** Subscribes the client to shutdown requests. Always returns {@link StatusCode#OK}. */
     public StatusCode trackStart(CfgConnection connection) {
         negotiation.trackStart(connection);
         return StatusCode.OK;
     }
 
-    /** Always {@link StatusCode#OK}. */
+    /** Unsubscribes the client from shutdown requests. Always returns {@link StatusCode#OK}. */
     public StatusCode trackStop(CfgConnection connection) {
         negotiation.trackStop(connection);
         return StatusCode.OK;
     }
 
-    /** Kills a node: {@link StatusCode#OK}, or {@link StatusCode#NOT_EXIST} unless it is joined. */
+    /** Kills a node. Returns {@link StatusCode#OK}, or {@link StatusCode#NOT_EXIST} if the node is not a member. */
     public StatusCode killNode(int nodeId, String reason) {
         String status = cmap.getString("runtime.members." + Integer.toUnsignedString(nodeId) + ".status");
         if (status == null || !status.equals("joined")) {
@@ -255,11 +267,12 @@ public final class CfgService implements ServiceEngine {
     }
 
     /**
-     * Asks for a stop of this node.
+     * Requests a shutdown of this node.
      *
-     * @param flags {@link ShutdownNegotiation#REQUEST}, {@link ShutdownNegotiation#REGARDLESS} or {@link
-     *     ShutdownNegotiation#IMMEDIATE}
-     * @param reply at once or after the negotiation: {@link StatusCode#OK}, {@link StatusCode#BUSY}, {@link StatusCode#EXIST}
+     * @param flags {@link ShutdownNegotiation#REQUEST}, {@link ShutdownNegotiation#REGARDLESS} or
+     *     {@link ShutdownNegotiation#IMMEDIATE}
+     * @param reply receives {@link StatusCode#OK}, {@link StatusCode#BUSY} or {@link StatusCode#EXIST}, either at once
+     *     or after the negotiation
      */
     public void tryShutdown(CfgConnection connection, int flags, Consumer<StatusCode> reply) {
         if (flags == ShutdownNegotiation.IMMEDIATE) {
@@ -270,15 +283,19 @@ public final class CfgService implements ServiceEngine {
         }
     }
 
-    /** A tracker's answer: {@link StatusCode#OK}, or {@link StatusCode#ACCESS} if nothing is being negotiated. */
+    /**
+     * Records a tracking client's answer. Returns {@link StatusCode#OK}, or {@link StatusCode#ACCESS} if no negotiation
+     * is in progress.
+     */
     public StatusCode replyToShutdown(CfgConnection connection, boolean agrees) {
         return negotiation.answer(connection, agrees);
     }
 
     /**
-     * Makes all nodes read their configuration again.
+     * Makes all nodes reload their configuration.
      *
-     * @param reply the outcome on this node, once its own message has come back; {@link StatusCode#TRY_AGAIN} if too many wait
+     * @param reply receives the outcome on this node once its own message is delivered, or {@link StatusCode#TRY_AGAIN}
+     *     if too many reloads are pending
      */
     public void reload(Consumer<StatusCode> reply) {
         if (waitingReloads.size() == MAX_WAITING_RELOADS) {
@@ -290,12 +307,14 @@ public final class CfgService implements ServiceEngine {
         channel.send(ServiceId.CFG, CfgMessages.RELOAD, CfgMessages.reload(new MessageSource(localNodeId, reloads)));
     }
 
-    /** Id of this node. */
+    /** Returns the id of this node. */
     public int localGet() {
         return localNodeId;
     }
 
     /**
+     * Returns the addresses of a node.
+     *
      * @param nodeId 0 for this node
      * @return {@code null} for an unknown node ({@link StatusCode#NOT_EXIST})
      */

@@ -7,15 +7,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How far the members are in a change of the crypto settings (spec 30 §6.3, 10 §4.9): each loads the new ones when the reload comes to
- * it, then sends phase 1; it sends with the new ones, then sends phase 2; it forgets the old ones.
+ * Tracks the members' progress through a change of the crypto settings (spec 30 §6.3, 10 §4.9). Each member loads the
+ * new settings when the reload is delivered, and then sends phase 1. It starts sending with the new settings, and then
+ * sends phase 2. Finally it discards the old settings.
  *
- * <p>The original takes each step on its own message alone, and its messages go out behind all others it has to send. A node with
- * a short queue then forgets the old key while one with a long queue still sends with it, and the ring breaks. Here a node sends with
- * the new settings when all members are known to have loaded them, and forgets the old ones when all are known to send with the new.
+ * <p>corosync takes each step as soon as its own message is delivered, and that message queues behind everything else
+ * it has to send. A node with a short queue then discards the old key while one with a long queue still uses it, and
+ * the ring breaks. Here a node sends with the new settings once all members are known to have loaded them, and discards
+ * the old ones once all are known to send with the new.
  */
 final class CryptoChange {
-    /** Messages still to come, by node: with another change begun before the end of one, more than one. */
+    /**
+     * The number of outstanding messages per node. It exceeds one if a change begins before the previous one has
+     * finished.
+     */
     private final Map<Integer, Integer> loadsToCome = new HashMap<>();
 
     private final Map<Integer, Integer> activationsToCome = new HashMap<>();
@@ -24,7 +29,10 @@ final class CryptoChange {
     private boolean isActivated;
     private boolean isInProgress;
 
-    /** The ring has these members now; those that left are not waited for, and those that joined have what they were started with. */
+    /**
+     * Records the ring's new members. Nodes that left are no longer waited for, and nodes that joined keep the settings
+     * that they were started with.
+     */
     void onMembers(Collection<Integer> current) {
         members = new HashSet<>(current);
         loadsToCome.keySet().retainAll(members);
@@ -32,7 +40,7 @@ final class CryptoChange {
     }
 
     /**
-     * This node has loaded new settings.
+     * Records that this node has loaded new settings.
      *
      * @return the number of the change, for {@link #isCurrent}
      */
@@ -46,7 +54,7 @@ final class CryptoChange {
         return ++changes;
     }
 
-    /** Whether the change of this number is still the last one. */
+    /** Returns whether the change with this number is still the latest. */
     boolean isCurrent(int change) {
         return change == changes;
     }

@@ -8,13 +8,13 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * One node is to stop at once (spec 30 §6.1), 288 bytes.
+ * The message that orders one node to exit immediately (spec 30 §6.1), 288 bytes.
  *
  * <pre>
  *  0  header   function 1
  * 16  u32      node id
  * 20           padding
- * 24  u16      reason length, the NUL the tools send included
+ * 24  u16      reason length, including the NUL that the tools send
  * 26           padding
  * 32  u8[256]  reason
  * </pre>
@@ -41,7 +41,7 @@ record KillNode(int nodeId, String reason) {
         return message;
     }
 
-    /** {@code null} if the message is too short or the reason longer than its field. */
+    /** Decodes the message, or returns {@code null} if it is too short or the reason is longer than its field. */
     static @Nullable KillNode decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;
@@ -55,7 +55,7 @@ record KillNode(int nodeId, String reason) {
                 new String(buffer, offset + REASON, reasonLength, StandardCharsets.UTF_8));
     }
 
-    /** The reason up to its NUL, control characters shown as dots: it goes to the log. */
+    /** Returns the reason for the log: the text up to its NUL, with control characters replaced by dots. */
     String printableReason() {
         int end = reason.indexOf('\0');
         return (end < 0 ? reason : reason.substring(0, end)).replaceAll("\\p{Cntrl}", ".");

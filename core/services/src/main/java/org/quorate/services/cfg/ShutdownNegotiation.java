@@ -15,11 +15,11 @@ import org.quorate.config.cmap.CmapType;
 
 /** Asks the tracking clients of this node whether it may stop (spec 30 §6.5). */
 public final class ShutdownNegotiation {
-    /** Ask, and stop if all agree. */
+    /** Asks the clients, and stops only if all of them agree. */
     public static final int REQUEST = 0;
-    /** Ask, and stop whatever the answers are. */
+    /** Asks the clients, and stops whatever they answer. */
     public static final int REGARDLESS = 1;
-    /** Stop without asking. */
+    /** Stops without asking. */
     public static final int IMMEDIATE = 2;
 
     private static final long DEFAULT_TIMEOUT_MS = 5000;
@@ -39,7 +39,9 @@ public final class ShutdownNegotiation {
     private int no;
 
     /**
-     * @param onAgreed the node is to stop
+     * Creates an idle negotiation.
+     *
+     * @param onAgreed runs when the node should stop
      */
     ShutdownNegotiation(Cmap cmap, Timers timers, Log log, Runnable onAgreed) {
         this.cmap = cmap;
@@ -79,7 +81,7 @@ public final class ShutdownNegotiation {
         others.forEach(tracker -> tracker.listener.onShutdownRequest(flags));
     }
 
-    /** {@link StatusCode#ACCESS} if nothing is being negotiated. */
+    /** Records a client's answer. Returns {@link StatusCode#ACCESS} if no negotiation is in progress. */
     StatusCode answer(CfgConnection from, boolean agrees) {
         if (!isRunning()) {
             return StatusCode.ACCESS;
@@ -123,7 +125,7 @@ public final class ShutdownNegotiation {
         }
     }
 
-    /** The client is gone; a negotiation it asked for is called off. */
+    /** Handles a client's disconnect, and cancels a negotiation that it requested. */
     void disconnect(CfgConnection connection) {
         if (requester == connection) {
             end();
@@ -136,7 +138,7 @@ public final class ShutdownNegotiation {
             case YES -> yes--;
             case NO -> no--;
             case NONE -> {
-                // nothing to take back
+                // There is no answer to withdraw.
             }
         }
         connection.answer = CfgConnection.Answer.NONE;

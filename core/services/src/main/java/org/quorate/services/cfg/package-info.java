@@ -1,4 +1,4 @@
-/** Reload, kill, shutdown and crypto changes agreed between nodes (spec 30 §6). */
+/** Coordinates reloads, kills, shutdowns and crypto changes between nodes (spec 30 §6). */
 @NullMarked
 package org.quorate.services.cfg;
 

@@ -10,7 +10,7 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * Keys of the map told to the other nodes (spec 30 §7.1).
+ * The message that announces cmap keys to the other nodes (spec 30 §7.1).
  *
  * <pre>
  *  0  header   function 0
@@ -44,9 +44,9 @@ record CmapMulticast(int reason, List<Item> items) {
     private static final int VALUE_LENGTH = 272;
     private static final int VALUE = 280;
 
-    /** One key; the value is kept in our byte order. */
+    /** One key with its value, which is kept in this node's byte order. */
     record Item(String key, int type, byte[] value) {
-        /** The number of a u64 item, 0 for any other. */
+        /** Returns the value of a u64 item, or 0 for any other type. */
         long asU64() {
             return type == TYPE_U64 && value.length == 8 ? ServiceHeader.OWN.getLong(value, 0) : 0;
         }
@@ -88,7 +88,7 @@ record CmapMulticast(int reason, List<Item> items) {
         return message;
     }
 
-    /** {@code null} if a length does not fit the message. */
+    /** Decodes the message, or returns {@code null} if a length is inconsistent with it. */
     static @Nullable CmapMulticast decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < ITEMS) {
             return null;
@@ -125,7 +125,7 @@ record CmapMulticast(int reason, List<Item> items) {
         return (bytes + 7) & ~7;
     }
 
-    /** Numbers have their sender's byte order. */
+    /** Reverses the bytes of a number, which arrives in its sender's byte order. */
     private static void reverse(byte[] value) {
         for (int i = 0, j = value.length - 1; i < j; i++, j--) {
             byte first = value[i];

@@ -20,8 +20,8 @@ import org.quorate.services.framework.SyncParticipant;
 import org.quorate.services.framework.SyncProgress;
 
 /**
- * The configuration map's service: clients read and write it under its rules, and nodes compare the version of their
- * configuration (spec 30 §7). A node with an older configuration than the cluster it joins leaves again.
+ * Implements the cmap service (spec 30 §7). Clients read and write the configuration map through it, and nodes compare
+ * their configuration versions. A node whose configuration is older than that of the cluster it joins shuts down.
  */
 public final class CmapService implements ServiceEngine, SyncParticipant {
     private static final String CONFIG_VERSION = "totem.config_version";
@@ -61,7 +61,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
         versionTracking = cmap.track(CONFIG_VERSION, false, (event, key, now, old) -> onVersionChanged());
     }
 
-    /** Creates the keys that make the node do something when written (§7.3). */
+    /** Creates the keys that trigger an action when they are written (§7.3). */
     public void createTriggers() {
         TRIGGERS.forEach(key -> cmap.set(key, CmapValue.string(IDLE)));
         gatherTracking = cmap.track(FORCE_GATHER, false, (event, key, now, old) -> onForceGather(now));
@@ -179,38 +179,40 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
 
     @Override
     public void syncAbort() {
-        // versions are exchanged anew in the next round
+        // The versions are exchanged again in the next round.
     }
 
     // --- client requests (spec 40 §11.3)
     // --------------------------------------------------------------------------------
 
-    /** For a client: {@link StatusCode#ACCESS} for a read-only key, else as {@link Cmap#set}. */
+    /** Works like {@link Cmap#set}, but returns {@link StatusCode#ACCESS} for a key that is read-only for clients. */
     public StatusCode set(String key, CmapValue value) {
         return cmap.isReadOnly(key) ? StatusCode.ACCESS : cmap.set(key, value);
     }
 
-    /** For a client: {@link StatusCode#ACCESS} for a read-only key, else as {@link Cmap#delete}. */
+    /**
+     * Works like {@link Cmap#delete}, but returns {@link StatusCode#ACCESS} for a key that is read-only for clients.
+     */
     public StatusCode delete(String key) {
         return cmap.isReadOnly(key) ? StatusCode.ACCESS : cmap.delete(key);
     }
 
-    /** For a client: {@link StatusCode#ACCESS} for a read-only key, else as {@link Cmap#add}. */
+    /** Works like {@link Cmap#add}, but returns {@link StatusCode#ACCESS} for a key that is read-only for clients. */
     public StatusCode adjust(String key, long delta) {
         return cmap.isReadOnly(key) ? StatusCode.ACCESS : cmap.add(key, delta);
     }
 
-    /** The value, or {@code null}. */
+    /** Returns the value of a key, or {@code null} if it does not exist. */
     public @Nullable CmapValue get(String key) {
         return cmap.get(key);
     }
 
-    /** What an iteration started now goes through. */
+    /** Returns the entries that an iteration started now would visit. */
     public SortedMap<String, CmapValue> iterate(String prefix) {
         return cmap.withPrefix(prefix);
     }
 
-    /** Tracks a key, or with {@code prefix} all that begin with it. */
+    /** Tracks a key or, if {@code prefix} is set, all keys that begin with it. */
     public Cmap.Tracking track(String key, boolean prefix, Cmap.Tracker tracker) {
         return cmap.track(key, prefix, tracker);
     }

@@ -1,4 +1,4 @@
-/** The configuration map between nodes and for clients (spec 30 §7). */
+/** Serves the configuration map to clients and compares its version between nodes (spec 30 §7). */
 @NullMarked
 package org.quorate.services.cmap;
 

@@ -2,7 +2,10 @@ package org.quorate.services.cpg;
 
 import org.jspecify.annotations.Nullable;
 
-/** One client of cpg: at most one group, and after leaving it none (spec 30 §3.2). */
+/**
+ * The state of one cpg client. A client joins at most one group, and cannot join another after leaving it (spec 30
+ * §3.2).
+ */
 public final class CpgConnection {
     enum State {
         UNJOINED(0),
@@ -28,9 +31,9 @@ public final class CpgConnection {
     int pid;
     boolean wantsTotemConfiguration;
     boolean gotTotemConfiguration;
-    /** Configuration changes delivered to this client. */
+    /** The number of configuration changes that were delivered to this client. */
     long transitions;
-    /** What {@link #transitions} was at the first fragment of the message being sent. */
+    /** The value of {@link #transitions} at the first fragment of the message that is being sent. */
     long transitionsAtFirstFragment;
 
     CpgConnection(long number, CpgListener listener) {
@@ -38,7 +41,7 @@ public final class CpgConnection {
         this.listener = listener;
     }
 
-    /** Whether events of this group go to the client; after its own leave too, as in the original. */
+    /** Returns whether the client receives this group's events. As in corosync, it still does after its own leave. */
     boolean receives(GroupName other) {
         return isReceiving() && other.equals(group);
     }

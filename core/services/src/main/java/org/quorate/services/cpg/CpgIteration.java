@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an iteration over groups and processes goes through: a snapshot in the original's order (spec 30 §3.8). */
+/** Iterates over a snapshot of the groups and processes, in corosync's order (spec 30 §3.8). */
 public final class CpgIteration {
-    /** One entry a group, with node and process 0. */
+    /** Lists one entry per group, with node id and pid 0. */
     public static final int NAME_ONLY = 1;
-    /** The processes of one group. */
+    /** Lists the processes of one group. */
     public static final int ONE_GROUP = 2;
-    /** All processes of all groups. */
+    /** Lists all processes of all groups. */
     public static final int ALL = 3;
 
     private final List<CpgProcess> entries;
@@ -21,8 +21,8 @@ public final class CpgIteration {
     }
 
     /**
-     * A process of a group that is in the snapshot already goes right behind the first entry of that group, one of a new group to
-     * the very front.
+     * Takes the snapshot. A process whose group is already listed is inserted right after the first entry of that
+     * group, and a process of a new group at the very front.
      */
     static CpgIteration over(ProcessTable processes, int type, @Nullable GroupName group) {
         List<CpgProcess> entries = new ArrayList<>();
@@ -51,7 +51,7 @@ public final class CpgIteration {
         return -1;
     }
 
-    /** The next entry, or {@code null} at the end (NO_SECTIONS). */
+    /** Returns the next entry, or {@code null} at the end (NO_SECTIONS). */
     public @Nullable CpgProcess next() {
         return next < entries.size() ? entries.get(next++) : null;
     }

@@ -1,8 +1,8 @@
 package org.quorate.services.cpg;
 
 /**
- * One process in a list of a configuration change.
+ * One process in a member, joined or left list of a configuration change.
  *
- * @param reason {@link Reason}
+ * @param reason one of the constants of {@link Reason}
  */
 public record CpgMember(int nodeId, int pid, int reason) {}

@@ -1,17 +1,17 @@
 package org.quorate.services.cpg;
 
-/** Which bytes of a cpg message are an application's (spec 30 §3.1). */
+/** Locates the application's payload in a cpg message (spec 30 §3.1). */
 public final class CpgPayload {
-    /** There are none in it. */
+    /** The result for a message that has no payload. */
     public static final int NONE = Integer.MAX_VALUE;
 
     private CpgPayload() {}
 
     /**
-     * Where they begin; they go on to the end of the message.
+     * Returns where the payload begins. It extends to the end of the message.
      *
-     * @param function of the message
-     * @return bytes from the beginning of the message, or {@link #NONE}
+     * @param function the function number of the message
+     * @return the offset from the beginning of the message, in bytes, or {@link #NONE}
      */
     public static int begin(int function) {
         return switch (function) {

@@ -28,14 +28,14 @@ import org.quorate.services.framework.SyncParticipant;
 import org.quorate.services.framework.SyncProgress;
 
 /**
- * Closed process groups (spec 30 §3): which client processes of which nodes are in which groups, and the messages they send to
- * each other, the same to all members in the same order.
+ * Implements closed process groups (spec 30 §3). It tracks which client processes on which nodes are in which groups,
+ * and delivers their messages to all members in the same order.
  */
 public final class CpgService implements ServiceEngine, SyncParticipant {
-    /** Longest message sent in one piece; longer ones are cut by the client (§3.7). */
+    /** The maximum size of an unfragmented message. The client fragments larger ones (§3.7). */
     public static final int MAX_WHOLE_MESSAGE = 1024 * 1024 - 1024;
 
-    /** Flag of a join: tell the ring's configuration right after the first change of membership. */
+    /** The join flag that requests the ring's configuration right after the first membership change. */
     public static final int INITIAL_TOTEM_CONF = 1;
 
     private static final int[] NOBODY = {};
@@ -46,7 +46,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private final ServiceChannel channel;
 
     private final ProcessTable processes = new ProcessTable();
-    /** The newest first: notifications go out in this order. */
+    /** The clients, newest first. Notifications are sent in this order. */
     private final List<CpgConnection> connections = new ArrayList<>();
 
     private final GroupMessage received = new GroupMessage();
@@ -56,14 +56,17 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private int[] oldMembers = NOBODY;
     private int[] members = NOBODY;
     private int[] left = NOBODY;
-    /** Of the members of the last round that came to its end, those that have come along in each configuration since. */
+    /** The members of the last completed round that have been in every transitional configuration since. */
     private int[] together = NOBODY;
 
     private RingId ringId = RingId.NONE;
     private boolean downListSent;
-    /** What the join lists of this round said, the last entry first. */
+    /** The entries of this round's join lists, in reverse order of arrival. */
     private final ArrayDeque<CpgProcess> collected = new ArrayDeque<>();
-    /** Who ended while the ring synchronises: a join list from before its end, wherever it is in the order, is no news of it. */
+    /**
+     * The processes that exited during the current synchronisation. A join list from before the exit must not add them
+     * again, wherever it is in the message order.
+     */
     private final Set<CpgProcess> ended = new HashSet<>();
 
     private boolean synchronizing;
@@ -95,13 +98,16 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         return connection;
     }
 
-    /** The client has ended or closed; without a leave before, the group is told that the process is down. */
+    /**
+     * Handles a client that has exited or closed its connection. Unless it left first, its group is notified that the
+     * process is down.
+     */
     public void disconnect(CpgConnection connection) {
         debug("exit_fn for conn=%s", connection);
         finish(connection);
     }
 
-    /** The client is about to close: no more events for it. Always {@link StatusCode#OK}. */
+    /** Stops all events for a client that is about to close. Always returns {@link StatusCode#OK}. */
     public StatusCode finalizeConnection(CpgConnection connection) {
         debug("cpg finalize for conn=%s", connection);
         finish(connection);
@@ -124,9 +130,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     }
 
     /**
-     * Joins a group; the join takes effect when the first configuration change comes.
+     * Joins a group. The join takes effect with the first configuration change.
      *
-     * @param pid of the client process
+     * @param pid the pid of the client process
      * @param flags {@link #INITIAL_TOTEM_CONF} or 0
      * @return {@link StatusCode#OK}, {@link StatusCode#EXIST}, {@link StatusCode#TRY_AGAIN} or {@link StatusCode#BUSY}
      */
@@ -155,7 +161,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         };
     }
 
-    /** Leaves the group: {@link StatusCode#OK}, {@link StatusCode#NOT_EXIST} or {@link StatusCode#BUSY}. */
+    /** Leaves the group. Returns {@link StatusCode#OK}, {@link StatusCode#NOT_EXIST} or {@link StatusCode#BUSY}. */
     public StatusCode leave(CpgConnection connection) {
         debug("got leave request on %s", connection);
         GroupName group = connection.group;
@@ -178,8 +184,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     /**
      * Sends a message to the client's group.
      *
-     * @return {@link StatusCode#OK}; {@link StatusCode#NOT_EXIST} (logged) if it is in none; {@link StatusCode#TRY_AGAIN} if
-     *     there is no room now; {@link StatusCode#TOO_BIG} beyond {@link #MAX_WHOLE_MESSAGE}
+     * @return {@link StatusCode#OK}; {@link StatusCode#NOT_EXIST}, which is also logged, if the client is in no group;
+     *     {@link StatusCode#TRY_AGAIN} if the queue is full; {@link StatusCode#TOO_BIG} if the message exceeds
+     *     {@link #MAX_WHOLE_MESSAGE}
      */
     public StatusCode multicast(CpgConnection connection, byte[] payload, int offset, int length) {
         GroupName group = connection.group;
@@ -215,12 +222,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     }
 
     /**
-     * Sends one fragment of a long message (§3.7).
+     * Sends one fragment of a large message (§3.7).
      *
      * @param type 1 first, 2 continued, 3 last
-     * @param totalLength of the whole message in bytes
-     * @return as {@link #multicast}; {@link StatusCode#INTERRUPT} if the membership has changed since the first fragment: all
-     *     must be sent again
+     * @param totalLength the length of the whole message, in bytes
+     * @return the same as {@link #multicast}, or {@link StatusCode#INTERRUPT} if the membership has changed since the
+     *     first fragment, in which case the whole message must be sent again
      */
     public StatusCode multicastFragment(
             CpgConnection connection, int type, int totalLength, byte[] payload, int offset, int length) {
@@ -260,12 +267,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 || connection.state == CpgConnection.State.JOIN_COMPLETED;
     }
 
-    /** All processes of a group, sorted; none for an unknown one. */
+    /** Returns all processes of a group in sorted order, or an empty list for an unknown group. */
     public List<CpgMember> membership(GroupName group) {
         return membersOf(group, List.of());
     }
 
-    /** Id of this node. */
+    /** Returns the id of this node. */
     public int localGet() {
         return localNodeId;
     }
@@ -314,8 +321,8 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
             notifyGroup(message.group(), List.of(), List.of(process.asMember(Reason.JOIN)));
         }
         if (senderNodeId == localNodeId && !hasClient(process)) {
-            // It ended while its join waited for the end of a synchronisation, and the leave, sent during it, came
-            // first.
+            // The client exited while its join was queued behind a synchronisation, and the leave, sent during that
+            // synchronisation, overtook the join.
             sendEnd(message.group(), message.pid());
         }
         return true;
@@ -325,7 +332,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         return clientsOf(process).anyMatch(connection -> connection.state != CpgConnection.State.UNJOINED);
     }
 
-    /** Whether a client is in the group, or joins it, under this pid. */
+    /** Returns whether a client with this pid is in the group or is joining it. */
     private boolean isWanted(CpgProcess process) {
         return clientsOf(process).anyMatch(CpgService::maySend);
     }
@@ -405,8 +412,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     }
 
     /**
-     * Begins what a node tells in a synchronisation. A join list from before is one that waited in the node's queue while the ring
-     * changed: it may name processes that are gone, which nobody would take back.
+     * Handles a down list, which is a node's first message in a synchronisation. An earlier join list from that node is
+     * discarded: it was still queued when the ring changed, and may name processes that have exited and would never be
+     * removed.
      */
     private boolean onDownList(int senderNodeId, @Nullable DownList list) {
         if (list == null) {
@@ -438,7 +446,8 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         members = newMembers;
         ringId = newRingId;
         downListSent = false;
-        // A round that ended before it came to this service told it nothing, and its members may not be there any more.
+        // A round that was aborted before it reached this service did not notify it, and that round's members may have
+        // left since.
         collected.clear();
         ended.clear();
         synchronizing = true;
@@ -503,8 +512,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     }
 
     /**
-     * Members that the original would bring back to life by the join lists (spec 30 §3.4) though they have ended since. Those of the
-     * original in this ring do so: each node tells of its own once more, now that all lists are behind.
+     * Removes the processes that have exited since their join list was sent. corosync would resurrect them from the
+     * join lists (spec 30 §3.4), and any corosync nodes in this ring do so. Each node therefore announces the exit of
+     * its own processes again, now that all lists have been delivered.
      */
     private void takeOutEnded() {
         for (CpgProcess process : List.copyOf(collected)) {
@@ -518,8 +528,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     }
 
     /**
-     * Nodes that were away for a ring that changed again before it had synchronised are lost, too, though they are back: they have missed
-     * messages, or delivered others, and their clients have been told of a change.
+     * Removes the processes of the lost nodes. These include nodes that are back, but were absent from a ring that
+     * changed again before it had synchronised: they have missed messages or delivered different ones, and their
+     * clients have been notified of a change.
      */
     private void removeNodes(int[] lost) {
         List<CpgProcess> removed = processes.removeIf(process -> NodeLists.contains(lost, process.nodeId()));
@@ -550,7 +561,10 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         groups.forEach((group, joined) -> notifyGroup(group, List.of(), joined));
     }
 
-    /** Remote processes their own node does not know any more: they ended while it was outside. */
+    /**
+     * Removes the remote processes that their own node no longer lists, because they exited while that node was outside
+     * the ring.
+     */
     private void removeZombies() {
         Set<CpgProcess> alive = new HashSet<>(collected);
         for (CpgProcess process : List.copyOf(processes.all())) {
@@ -616,12 +630,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
 
     // --- invariants
 
-    /** Those that are cheap. */
+    /** Checks the cheap invariants. */
     public void check() {
-        require(synchronizing || ended.isEmpty(), "ends are remembered only during a synchronisation", ended);
+        require(synchronizing || ended.isEmpty(), "process exits are remembered only during a synchronisation", ended);
     }
 
-    /** The others. */
+    /** Checks the remaining invariants. */
     public void audit() {
         processes.audit();
         if (!synchronizing && Arrays.equals(members, oldMembers)) {
@@ -645,8 +659,8 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    // --- small things
-    // ---------------------------------------------------------------------------------------------------
+    // --- helpers
+    // --------------------------------------------------------------------------------------------------------
 
     private void send(int function, byte[] message) {
         channel.send(ServiceId.CPG, function, message);

@@ -5,8 +5,8 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.CommitStep;
 
 /**
- * Tells the messages of pmxcfs's database group apart by their type (spec 60 §4.1, §4.9). The engine uses that only to time the token, so a
- * wrong guess costs time and nothing else.
+ * Classifies the messages of pmxcfs's database group by their type (spec 60 §4.1, §4.9). The result is used only to
+ * time the token, so a wrong guess costs time and nothing else.
  */
 final class DatabaseMessages {
     private static final int CHANGE = 0;
@@ -14,7 +14,7 @@ final class DatabaseMessages {
 
     private DatabaseMessages() {}
 
-    /** Returns the step that it is when the local file system sends this message. */
+    /** Returns the commit step, if any, that corresponds to the local file system sending this message. */
     static Optional<CommitStep> queued(byte[] payload, int offset, int length) {
         return switch (type(payload, offset, length)) {
             case CHANGE -> Optional.of(CommitStep.CHANGE_QUEUED);
@@ -23,7 +23,7 @@ final class DatabaseMessages {
         };
     }
 
-    /** Returns the step that it is when the local file system gets this message. */
+    /** Returns the commit step, if any, that corresponds to the local file system receiving this message. */
     static Optional<CommitStep> delivered(byte[] payload, int offset, int length, boolean isOwn) {
         return type(payload, offset, length) == CHANGE
                 ? Optional.of(isOwn ? CommitStep.OWN_CHANGE_DELIVERED : CommitStep.OTHER_CHANGE_DELIVERED)

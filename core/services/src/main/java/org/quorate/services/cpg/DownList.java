@@ -7,8 +7,8 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * Which nodes the sender has lost since its last synchronisation (spec 30 §3.1), 1568 bytes. Nobody acts on it any more; it is
- * sent because old versions wait for it.
+ * The message that lists the nodes that the sender has lost since its last synchronisation (spec 30 §3.1), 1568
+ * bytes. Receivers no longer act on the list; it is sent because old versions wait for it.
  *
  * <pre>
  *  0  header    function 5
@@ -21,7 +21,7 @@ import org.quorate.services.framework.ServiceId;
  */
 record DownList(int oldMembers, int[] leftNodes) {
     static final int FUNCTION = 5;
-    /** The list without the count of old members; never sent any more. */
+    /** The function number of the old format, which lacks the count of old members and is no longer sent. */
     static final int OLD_FUNCTION = 4;
 
     static final int BYTES = 1568;
@@ -43,7 +43,7 @@ record DownList(int oldMembers, int[] leftNodes) {
         return message;
     }
 
-    /** {@code null} if the message is too short or the count beyond its field. */
+    /** Decodes the message, or returns {@code null} if it is too short or the count is out of range. */
     static @Nullable DownList decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

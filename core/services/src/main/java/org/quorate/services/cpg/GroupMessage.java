@@ -6,8 +6,8 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * A message to a group, whole (function 3) or a fragment of a long one (function 6), spec 30 §3.1. A view of the received bytes:
- * reading one allocates nothing.
+ * A message to a group, either complete (function 3) or a fragment of a large one (function 6), see spec 30 §3.1.
+ * An instance is a view of the received bytes, so reading a message allocates nothing.
  *
  * <pre>
  * whole, 184 + n bytes            fragment, 200 + n bytes
@@ -48,7 +48,7 @@ final class GroupMessage {
     private int payloadLength;
     private long sourceConnection;
 
-    /** Looks at a received message; {@code false} if its lengths do not fit. */
+    /** Points this view at a received message. Returns {@code false} if its lengths are inconsistent. */
     boolean wrap(int function, Endian order, byte[] buffer, int offset, int length) {
         boolean whole = function == WHOLE_FUNCTION;
         int headerBytes = whole ? WHOLE_HEADER_BYTES : FRAGMENT_HEADER_BYTES;
@@ -75,7 +75,7 @@ final class GroupMessage {
         return pid;
     }
 
-    /** Length of the whole message in bytes. */
+    /** Returns the length of the whole message, in bytes. */
     int totalLength() {
         return totalLength;
     }

@@ -7,11 +7,11 @@ import org.quorate.base.wire.Endian;
 import org.quorate.services.framework.ServiceHeader;
 
 /**
- * Name of a process group: up to 128 arbitrary bytes (spec 30 §1.4). On the wire 136 bytes: u32 length @0, 4 bytes padding,
- * char[128] @8, what follows the length being arbitrary.
+ * The name of a process group, which is up to 128 arbitrary bytes (spec 30 §1.4). It takes 136 bytes on the wire: a u32
+ * length at offset 0, 4 bytes of padding, and char[128] at offset 8. The bytes beyond the length are arbitrary.
  */
 public final class GroupName {
-    /** Longest name in bytes. */
+    /** The maximum length of a name, in bytes. */
     public static final int MAX_LENGTH = 128;
 
     static final int FIELD_BYTES = 136;
@@ -26,7 +26,9 @@ public final class GroupName {
     }
 
     /**
-     * @throws IllegalArgumentException if longer than {@link #MAX_LENGTH}; answer a client with NAME_TOO_LONG
+     * Creates a name from a copy of the bytes.
+     *
+     * @throws IllegalArgumentException if it is longer than {@link #MAX_LENGTH}; a client should then get NAME_TOO_LONG
      */
     public static GroupName of(byte[] name) {
         if (name.length > MAX_LENGTH) {
@@ -35,7 +37,7 @@ public final class GroupName {
         return new GroupName(name.clone());
     }
 
-    /** As {@link #of(byte[])} for a text in UTF-8. */
+    /** Works like {@link #of(byte[])} on the UTF-8 encoding of the text. */
     public static GroupName of(String name) {
         return of(name.getBytes(StandardCharsets.UTF_8));
     }
@@ -53,23 +55,26 @@ public final class GroupName {
         System.arraycopy(name, 0, message, offset + VALUE, name.length);
     }
 
-    /** Whether the field at the offset holds this name, without decoding it. */
+    /** Returns whether the field at the offset holds this name, without decoding it. */
     boolean isAt(Endian order, byte[] buffer, int offset) {
         int length = order.getInt(buffer, offset);
         return length == name.length && Arrays.equals(name, 0, length, buffer, offset + VALUE, offset + VALUE + length);
     }
 
-    /** Whether this is the group in which pmxcfs orders writes. pmxcfs counts the terminating NUL as part of the name. */
+    /**
+     * Returns whether this is the group in which pmxcfs orders writes. pmxcfs counts the terminating NUL as part of the
+     * name.
+     */
     boolean isPmxcfsDatabase() {
         return Arrays.equals(name, 0, textLength(), PMXCFS_DATABASE, 0, PMXCFS_DATABASE.length);
     }
 
-    /** A copy of the bytes. */
+    /** Returns a copy of the bytes. */
     public byte[] toBytes() {
         return name.clone();
     }
 
-    /** Order of the C strings the names are to the original, then of the whole names. */
+    /** Compares the names as C strings, as corosync does, and breaks ties by comparing all bytes. */
     static int compareAsText(GroupName a, GroupName b) {
         int text = Arrays.compareUnsigned(a.name, 0, a.textLength(), b.name, 0, b.textLength());
         return text != 0 ? text : Arrays.compareUnsigned(a.name, b.name);
@@ -94,7 +99,7 @@ public final class GroupName {
         return Arrays.hashCode(name);
     }
 
-    /** As in logs: printable bytes, the backslash doubled, others {@code \xNN}. */
+    /** Formats the name for logs: printable bytes unchanged, a backslash doubled, and all others as {@code \xNN}. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -8,10 +8,10 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * All processes of the sender, during synchronisation (spec 30 §3.1), 24 + 144 n bytes.
+ * The synchronisation message that lists all processes of the sender (spec 30 §3.1), 24 + 144 n bytes.
  *
  * <pre>
- *  0  header   function 2; its size counts
+ *  0  header   function 2; its size field determines n
  * 16  i32      error, 0
  * 20           padding
  * 24  entries, each
@@ -44,7 +44,7 @@ record JoinList(List<Entry> entries) {
         return message;
     }
 
-    /** {@code null} if the size does not fit the message or a name is too long. */
+    /** Decodes the message, or returns {@code null} if its size field is inconsistent or a name is too long. */
     static @Nullable JoinList decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < ENTRIES) {
             return null;

@@ -6,7 +6,7 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * A process joins (function 0) or leaves (function 1) a group (spec 30 §3.1), 168 bytes.
+ * The message with which a process joins (function 0) or leaves (function 1) a group (spec 30 §3.1), 168 bytes.
  *
  * <pre>
  *  0  header
@@ -35,7 +35,7 @@ record ProcessMessage(GroupName group, int pid, int reason) {
         return message;
     }
 
-    /** {@code null} if the message is too short or the name too long. */
+    /** Decodes the message, or returns {@code null} if it is too short or the name is too long. */
     static @Nullable ProcessMessage decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

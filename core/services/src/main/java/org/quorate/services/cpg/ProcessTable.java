@@ -8,14 +8,20 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.base.wire.Endian;
 
-/** All known processes in groups, sorted by node and process, equal ones in order of arrival (spec 30 §3.2). */
+/**
+ * Holds all known group members, sorted by node id and pid. Entries that compare equal stay in order of arrival (spec
+ * 30 §3.2).
+ */
 final class ProcessTable {
-    /** Far beyond any use; all nodes refuse the same process because they insert in the same order. */
+    /**
+     * The capacity, which is far beyond any real use. All nodes refuse the same process, because they insert in the
+     * same order.
+     */
     static final int MAX_PROCESSES = 65_536;
 
     private final List<CpgProcess> processes = new ArrayList<>();
 
-    /** Adds a process that is not known; {@code false} if it is, or if the table is full. */
+    /** Adds a process. Returns {@code false} if it is already known or the table is full. */
     boolean add(CpgProcess process) {
         int position = firstAfter(process);
         if (processes.size() >= MAX_PROCESSES || contains(process)) {
@@ -42,14 +48,14 @@ final class ProcessTable {
         processes.removeIf(process::equals);
     }
 
-    /** Removes the processes of which the condition holds; returns them in order. */
+    /** Removes the processes that match the condition, and returns them in order. */
     List<CpgProcess> removeIf(Predicate<CpgProcess> condition) {
         List<CpgProcess> removed = processes.stream().filter(condition).toList();
         processes.removeIf(condition);
         return removed;
     }
 
-    /** Whether some process of the node is in the group whose name is at the offset; allocates nothing. */
+    /** Returns whether any process of the node is in the group whose name is at the offset. It allocates nothing. */
     boolean hasSender(int nodeId, Endian order, byte[] buffer, int nameOffset) {
         for (int i = firstOfNode(nodeId); i < processes.size(); i++) {
             CpgProcess process = processes.get(i);
@@ -63,12 +69,12 @@ final class ProcessTable {
         return false;
     }
 
-    /** In order; not to be kept. */
+    /** Returns the sorted internal list, which the caller must not keep. */
     List<CpgProcess> all() {
         return processes;
     }
 
-    /** Index of the first process sorted after the given one. */
+    /** Returns the index of the first process that sorts after the given one. */
     private int firstAfter(CpgProcess process) {
         int low = 0;
         int high = processes.size();

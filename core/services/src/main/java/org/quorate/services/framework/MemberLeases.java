@@ -1,33 +1,40 @@
 package org.quorate.services.framework;
 
 /**
- * The leases that the members of a ring grant each other under {@code totem.silence_timeout}, and the two membership changes that follow from
- * them (docs/operating/failures.md). Times are in ns on the node's clock. The defaults are those of a transport without leases.
+ * Gives access to the leases that the members of a ring grant each other under {@code totem.silence_timeout}, and to
+ * the two membership changes that follow from them (docs/operating/failures.md). Times are in ns on the node's clock.
+ * The default methods describe a transport without leases.
  */
 public interface MemberLeases {
-    /** No lease is ever granted or needed. */
+    /** An implementation in which no lease is ever granted or needed. */
     MemberLeases NONE = new MemberLeases() {};
 
-    /** A ring is installed: nodes outside of it get no further lease. */
+    /** Stops granting leases to nodes outside the ring that has just been installed. */
     default void restrictTo(int[] members) {}
 
-    /** When the last lease ends that this node has granted to a node outside of these members; in the past if there is none. */
+    /**
+     * Returns when the last lease that this node has granted to a non-member expires, or a time in the past if there is
+     * none.
+     */
     default long grantedToOutsidersUntilNanos(int[] members) {
         return Long.MIN_VALUE;
     }
 
-    /** These members get leases from now on. */
+    /** Grants leases to these members from now on. */
     default void admit(int[] members) {}
 
     /** Asks the members for leases at once. */
     default void renew() {}
 
-    /** Whether a member that answers pings has yet to grant this node a lease. */
+    /** Returns whether a member that answers pings has yet to grant this node a lease. */
     default boolean isGrantPending() {
         return false;
     }
 
-    /** When the lease from a node ends; {@link Long#MAX_VALUE} for this node and for one that grants no leases. */
+    /**
+     * Returns when the lease from a node expires, or {@link Long#MAX_VALUE} for this node and for one that grants no
+     * leases.
+     */
     default long heldUntilNanos(int nodeId) {
         return Long.MAX_VALUE;
     }
@@ -35,6 +42,6 @@ public interface MemberLeases {
     /** Begins to form a ring without these members, unless the state of the ring protocol leaves that to the timeouts. */
     default void evict(int[] silent) {}
 
-    /** Leaves the ring for a ring of this node alone. Must not be called while totem delivers. */
+    /** Leaves the ring and forms a single-node ring. It must not be called during a delivery from totem. */
     default void isolate() {}
 }

@@ -3,10 +3,11 @@ package org.quorate.services.framework;
 import org.quorate.base.wire.Endian;
 
 /**
- * Which client connection of the sender a message answers to (spec 30 §1.4): u32 node id @0, 4 bytes padding, u64 connection
- * @8. Only the sender itself understands the connection; the node id of a received message is taken from totem, not from here.
+ * Identifies the sender's client connection on whose behalf a message was sent (spec 30 §1.4). The layout is a u32 node
+ * id at offset 0, 4 bytes of padding, and a u64 connection at offset 8. The node id of a received message is taken from
+ * totem, not from here.
  *
- * @param connection opaque to everybody but the sender
+ * @param connection opaque to every node but the sender
  */
 public record MessageSource(int nodeId, long connection) {
     public static final int BYTES = 16;

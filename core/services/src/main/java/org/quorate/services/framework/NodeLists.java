@@ -1,6 +1,6 @@
 package org.quorate.services.framework;
 
-/** Lists of node ids as configuration changes give them. */
+/** Provides helpers for the arrays of node ids in configuration changes. */
 public final class NodeLists {
     private NodeLists() {}
 

@@ -6,13 +6,14 @@ import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
 
 /**
- * The services' way onto the ring. A service whose message must not be lost {@link #send}s it: when the ring's queue is full it
- * waits here, in order, for the next token. A service that can try again itself uses {@link #trySend}.
+ * Sends the services' messages to the ring. A service whose message must not be lost uses {@link #send}: if the ring's
+ * queue is full, the message waits here, in order, for the next token. A service that can retry by itself uses
+ * {@link #trySend}.
  */
 public final class ServiceChannel {
     /**
-     * More than the control messages all services can have in flight; reached only if the ring does not move although requests
-     * keep coming, and those are refused by then (spec 30 §1.8).
+     * The queue limit, which exceeds the number of control messages that all services can have in flight. It would be
+     * reached only if requests kept coming while the ring is stalled, and by then they are refused (spec 30 §1.8).
      */
     private static final int MAX_WAITING = 4096;
 
@@ -26,7 +27,7 @@ public final class ServiceChannel {
         this.counters = counters;
     }
 
-    /** Sends one whole message now, or in order later. */
+    /** Sends one complete message now, or queues it to be sent later in order. */
     public void send(ServiceId service, int function, byte[] message) {
         counters.countSent(service, function);
         if (waiting.isEmpty() && sender.send(Group.SERVICES, message)) {
@@ -52,17 +53,17 @@ public final class ServiceChannel {
         return waiting.isEmpty() && sender.send(Group.SERVICES, header, payload, payloadOffset, payloadLength);
     }
 
-    /** As {@link OrderedSender#excludeFromLinger}, for what {@link #trySend} has taken so far. */
+    /** Applies {@link OrderedSender#excludeFromLinger} to the messages that {@link #trySend} has accepted so far. */
     public void excludeFromLinger() {
         sender.excludeFromLinger();
     }
 
-    /** As {@link OrderedSender#onCommitStep}. */
+    /** Delegates to {@link OrderedSender#onCommitStep}. */
     public void onCommitStep(CommitStep step) {
         sender.onCommitStep(step);
     }
 
-    /** The token has passed: sends what waited, as far as there is room. */
+    /** Sends as many waiting messages as there is room for, after the token has been passed on. */
     public void onTokenSent() {
         while (!waiting.isEmpty() && sender.send(Group.SERVICES, waiting.element())) {
             waiting.remove();
@@ -72,12 +73,12 @@ public final class ServiceChannel {
         }
     }
 
-    /** Whether control messages wait for room; client requests are refused until they are out. */
+    /** Returns whether control messages are waiting for room. Client requests are refused until they have been sent. */
     public boolean isBacklogged() {
         return !waiting.isEmpty();
     }
 
-    /** Asks for a token soon, because work waits for it. */
+    /** Requests the token, because work is waiting for it. */
     public void requestToken() {
         sender.requestToken();
     }
@@ -87,7 +88,9 @@ public final class ServiceChannel {
         sender.whenSafe(action);
     }
 
-    /** Control messages given up because too many waited; 0 in a healthy ring. */
+    /**
+     * Returns the number of control messages that were dropped because the queue was full. It is 0 in a healthy ring.
+     */
     public long overflows() {
         return overflows;
     }

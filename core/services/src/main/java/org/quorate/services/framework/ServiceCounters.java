@@ -4,8 +4,8 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * Messages sent and received per service and function. Counting is free of allocation; the map keys {@code
- * runtime.services.NAME.FUNCTION.tx} and {@code .rx} are brought up to date by {@link #publish}.
+ * Counts the messages sent and received per service and function. Counting allocates nothing; {@link #publish} updates
+ * the cmap keys {@code runtime.services.NAME.FUNCTION.tx} and {@code .rx}.
  */
 public final class ServiceCounters {
     private static final int FUNCTIONS = 8;

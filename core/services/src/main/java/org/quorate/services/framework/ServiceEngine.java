@@ -2,12 +2,12 @@ package org.quorate.services.framework;
 
 import org.quorate.base.wire.Endian;
 
-/** One loaded service as the dispatcher sees it. */
+/** The interface through which the dispatcher uses a loaded service. */
 public interface ServiceEngine {
     ServiceId id();
 
     /**
-     * One message in total order, the own ones included.
+     * Handles the next message in the total order, which may be this node's own.
      *
      * @param function below {@link ServiceId#messageFunctions}
      * @param length at least {@link ServiceHeader#BYTES}
@@ -15,6 +15,6 @@ public interface ServiceEngine {
      */
     boolean onMessage(int function, int senderNodeId, Endian order, byte[] buffer, int offset, int length);
 
-    /** The service is being unloaded: says goodbye to the others and to its clients. */
+    /** Notifies the other nodes and the clients that the service is being unloaded. */
     void stop();
 }

@@ -15,7 +15,7 @@ import org.quorate.base.wire.Endian;
  * <p>Everything a node sends is little endian; what it receives may be either.
  */
 public final class ServiceHeader {
-    /** Byte order of what we send. */
+    /** The byte order of the messages that this node sends. */
     public static final Endian OWN = Endian.LITTLE;
 
     public static final int BYTES = 16;
@@ -31,7 +31,7 @@ public final class ServiceHeader {
         OWN.putInt(message, SIZE, size);
     }
 
-    /** Writes the header of a synchronisation message, whose id is the bare function. */
+    /** Writes the header of a synchronisation message, whose id is only the function number. */
     public static void putPlain(byte[] message, int id, int size) {
         OWN.putInt(message, ID, id);
         OWN.putInt(message, SIZE, size);
@@ -41,7 +41,7 @@ public final class ServiceHeader {
         return order.getInt(buffer, offset + ID);
     }
 
-    /** The size the sender claims; only trusted where the spec says so. */
+    /** Returns the size that the sender claims. It is trusted only where the spec says so. */
     public static int claimedSize(Endian order, byte[] buffer, int offset) {
         return order.getInt(buffer, offset + SIZE);
     }

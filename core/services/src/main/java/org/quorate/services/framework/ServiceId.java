@@ -48,7 +48,7 @@ public enum ServiceId {
         return bits;
     }
 
-    /** The service with this number, or {@code null}. */
+    /** Returns the service with this number, or {@code null} if there is none. */
     public static @Nullable ServiceId ofNumber(int number) {
         return number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
     }
@@ -57,40 +57,40 @@ public enum ServiceId {
         return number;
     }
 
-    /** Services of a higher priority are unloaded first. */
+    /** Returns the priority. Services with a higher priority are unloaded first. */
     public int priority() {
         return priority;
     }
 
-    /** How many kinds of messages the service exchanges between nodes. */
+    /** Returns the number of message types that the service exchanges between nodes. */
     public int messageFunctions() {
         return messageFunctions;
     }
 
-    /** How many kinds of requests its clients have; 0 for a service without clients. */
+    /** Returns the number of client request types, which is 0 for a service without clients. */
     public int clientFunctions() {
         return clientFunctions;
     }
 
     /**
-     * Whether the client request has to wait for room in the ring's queue and for the end of a synchronisation. The original lets
-     * the state of the links and the end of a cpg client wait, too, which need neither.
+     * Returns whether the client request has to wait for room in the ring's queue and for the end of a synchronisation.
+     * corosync also delays link status queries and the finalization of a cpg client, although they need neither.
      */
     public boolean needsFlowControl(int clientFunction) {
         return clientFunction >= 0 && clientFunction < 32 && (flowControlled >>> clientFunction & 1) != 0;
     }
 
-    /** Name of the socket and in statistics keys. */
+    /** Returns the name that is used for the socket and in statistics keys. */
     public String shortName() {
         return shortName;
     }
 
-    /** Name in log lines about loading and synchronisation. */
+    /** Returns the name that is used in log lines about loading and synchronisation. */
     public String longName() {
         return longName;
     }
 
-    /** Name under which the service is configured and stored in the map. */
+    /** Returns the name under which the service is configured and stored in cmap. */
     public String loaderName() {
         return "corosync_" + shortName;
     }

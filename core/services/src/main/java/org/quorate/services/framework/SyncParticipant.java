@@ -5,19 +5,22 @@ import org.quorate.base.RingId;
 /** A service that takes part in the synchronisation after a configuration change (spec 30 §2). */
 public interface SyncParticipant {
     /**
-     * A new configuration begins; called for all services before any message of the new ring.
+     * Begins a new configuration. It is called for all services before any message of the new ring is delivered.
      *
-     * @param transitional members that came along from this node's previous configuration, ascending; empty at the first
-     * @param members of the new configuration, ascending
+     * @param transitional the members that come from this node's previous configuration, in ascending order; empty for
+     *     the first configuration
+     * @param members the members of the new configuration, in ascending order
      */
     void syncInit(int[] transitional, int[] members, RingId ringId);
 
-    /** Sends what the others need; called at each token until {@link SyncProgress#DONE}. */
+    /**
+     * Sends the state that the other nodes need. It is called at each token until it returns {@link SyncProgress#DONE}.
+     */
     SyncProgress syncProcess();
 
-    /** All members have sent theirs and everything has been received. */
+    /** Activates the new state, after all members have sent theirs and everything has been received. */
     void syncActivate();
 
-    /** Another configuration change came first. */
+    /** Aborts the synchronisation, because another configuration change has arrived. */
     void syncAbort();
 }

@@ -1,13 +1,16 @@
 package org.quorate.services.framework;
 
-/** What every member must wait for before any service of a new ring is activated on any member. */
+/** A condition that every member must meet before any service of a new ring is activated on any member. */
 public interface SyncPrecondition {
-    /** A ring with these members is installed. */
+    /** Reports that a ring with these members has been installed. */
     void onRing(int[] members);
 
-    /** Asked at once, and again at each token until it is true. Whoever makes it true asks for the token. */
+    /**
+     * Returns whether the condition is met. It is called at once, and again at each token until it returns true. The
+     * code that makes it true must request the token.
+     */
     boolean isMet();
 
-    /** All members have met it. */
+    /** Reports that all members have met the condition. */
     void onMetByAll();
 }

@@ -1,16 +1,16 @@
 package org.quorate.services.framework;
 
-/** How far a service is with its part of a synchronisation. */
+/** A service's progress in its part of a synchronisation. */
 public enum SyncProgress {
-    /** Everything is sent and nothing is waited for. */
+    /** The service has sent everything and waits for nothing. */
     DONE,
 
-    /** The ring's queue had no room for all: to be continued as soon as the token has been here again. */
+    /** The ring's queue was too full for some messages. The service continues after the next token. */
     UNSENT,
 
     /**
-     * Something outside of the ring is waited for. No token is asked for meanwhile, or the ring turns as fast as it can for nothing;
-     * the service asks for one ({@link ServiceChannel#requestToken}) when it can go on.
+     * The service waits for something outside the ring. No token is requested in the meantime, or the ring would spin
+     * at full speed for nothing. The service requests one ({@link ServiceChannel#requestToken}) when it can continue.
      */
     WAITING
 }

@@ -1,12 +1,12 @@
 package org.quorate.services.framework;
 
-/** What a client that starts tracking quorum or votequorum wants (spec 30 §5). */
+/** Defines the flags with which a client starts tracking quorum or votequorum (spec 30 §5). */
 public final class TrackFlags {
-    /** One notification of the present state at once. */
+    /** Requests one immediate notification of the current state. */
     public static final int CURRENT = 1;
-    /** The present state and every change. */
+    /** Requests the current state and every change. */
     public static final int CHANGES = 2;
-    /** Every change. */
+    /** Requests every change, but not the current state. */
     public static final int CHANGES_ONLY = 4;
 
     private TrackFlags() {}

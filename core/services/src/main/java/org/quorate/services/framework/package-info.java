@@ -1,4 +1,4 @@
-/** What every service engine shares: identity, message header, the way out (spec 30 §1). */
+/** Provides what all service engines share: their ids, the message header, and the channel for sending (spec 30 §1). */
 @NullMarked
 package org.quorate.services.framework;
 

@@ -2,12 +2,14 @@ package org.quorate.services.quorum;
 
 import org.quorate.base.RingId;
 
-/** Takes the decisions of a quorum provider (spec 30 §5). */
+/** Receives the decisions of a quorum provider (spec 30 §5). */
 @FunctionalInterface
 public interface QuorumDecision {
     /**
-     * @param view members of the partition, ascending
-     * @param ringId of the configuration the decision is about
+     * Reports a decision.
+     *
+     * @param view the members of the partition, in ascending order
+     * @param ringId the id of the configuration to which the decision applies
      */
     void onQuorum(int[] view, boolean quorate, RingId ringId);
 }

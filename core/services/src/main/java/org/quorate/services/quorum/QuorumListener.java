@@ -2,15 +2,18 @@ package org.quorate.services.quorum;
 
 import org.quorate.base.RingId;
 
-/** What a tracking client of quorum is told (spec 30 §5). Must not call back into the service from within. */
+/**
+ * Receives the notifications for a tracking client of the quorum service (spec 30 §5). It must not call into the
+ * service from within a callback.
+ */
 public interface QuorumListener {
     /**
-     * The provider has decided.
+     * Reports the provider's decision.
      *
-     * @param view members of the partition, ascending; the listener's own copy
+     * @param view the members of the partition, in ascending order; the listener may keep the array
      */
     void onQuorum(boolean quorate, RingId ringId, int[] view);
 
-    /** A synchronisation has changed the membership; only told to clients of model v1. */
+    /** Reports the membership after a synchronisation. Only clients of model v1 receive this. */
     void onNodeList(RingId ringId, int[] members, int[] joined, int[] left);
 }

@@ -20,17 +20,17 @@ import org.quorate.services.framework.SyncProgress;
 import org.quorate.services.framework.TrackFlags;
 
 /**
- * Knows whether this node is quorate and who is a member, and tells clients (spec 30 §5). The decision comes from the provider,
- * votequorum; without one a node is always quorate.
+ * Tracks whether this node is quorate and which nodes are members, and notifies clients (spec 30 §5). The decision
+ * comes from the provider, votequorum; without a provider, a node is always quorate.
  */
 public final class QuorumService implements ServiceEngine, SyncParticipant, QuorumDecision {
-    /** No provider: every partition is quorate. */
+    /** The quorum type if there is no provider, so that every partition is quorate. */
     public static final int TYPE_FREE = 0;
-    /** A provider decides. */
+    /** The quorum type if a provider decides. */
     public static final int TYPE_SET = 1;
 
     private static final int[] NOBODY = {};
-    /** Characters of ids in one log line. */
+    /** The maximum number of characters of node ids in one log line. */
     private static final int LINE_LENGTH = 63;
 
     private final Log log;
@@ -52,7 +52,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
         this.log = log;
     }
 
-    /** A provider is configured and will decide; until it does the node is not quorate. */
+    /** Records that a provider is configured. The node is not quorate until the provider says so. */
     public void useProvider() {
         type = TYPE_SET;
         quorate = false;
@@ -65,7 +65,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
 
     @Override
     public boolean onMessage(int function, int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
-        return false; // quorum has no messages
+        return false; // The quorum service has no messages.
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
 
     @Override
     public void syncAbort() {
-        // joined and left are computed anew against the last activated members
+        // The next round computes joined and left again, against the last activated members.
     }
 
     @Override
@@ -140,7 +140,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     // --- client requests
     // ------------------------------------------------------------------------------------------------
 
-    /** A part of the node that must know quorum before clients do, for example flow control. */
+    /** Adds a part of the node that must learn of quorum changes before clients do, for example flow control. */
     public void addInternalListener(QuorumDecision listener) {
         internalListeners.add(listener);
     }
@@ -157,15 +157,15 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
         return quorate;
     }
 
-    /** {@link #TYPE_FREE} or {@link #TYPE_SET}. */
+    /** Returns {@link #TYPE_FREE} or {@link #TYPE_SET}. */
     public int type() {
         return type;
     }
 
     /**
-     * Chooses which notifications the client gets; v0 without this call.
+     * Selects which notifications the client gets. The default is model v0.
      *
-     * @param model 0 or 1, else {@link StatusCode#INVALID_PARAM}
+     * @param model 0 or 1; any other value gives {@link StatusCode#INVALID_PARAM}
      */
     public StatusCode setModel(QuorumConnection connection, int model) {
         if (model < 0 || model > 1) {
@@ -180,7 +180,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
         return StatusCode.OK;
     }
 
-    /** Model of the client's notifications: 0 or 1. */
+    /** Returns the client's notification model, 0 or 1. */
     public int model(QuorumConnection connection) {
         return connection.modelV1 ? 1 : 0;
     }
@@ -188,9 +188,9 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     /**
      * Starts tracking.
      *
-     * @param flags {@link TrackFlags}
-     * @return {@link StatusCode#OK}, or {@link StatusCode#EXIST} if the client tracks already, whatever the flags; a first
-     *     notification asked for is given in both cases
+     * @param flags see {@link TrackFlags}
+     * @return {@link StatusCode#OK}, or {@link StatusCode#EXIST} if the client is already tracking, whatever the flags;
+     *     a requested initial notification is sent in both cases
      */
     public StatusCode trackStart(QuorumConnection connection, int flags) {
         if (TrackFlags.wantsCurrent(flags)) {
@@ -210,18 +210,18 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
         return StatusCode.OK;
     }
 
-    /** Always {@link StatusCode#OK}, tracking or not. */
+    /** Stops tracking. Always returns {@link StatusCode#OK}, even if the client was not tracking. */
     public StatusCode trackStop(QuorumConnection connection) {
         trackers.remove(connection);
         return StatusCode.OK;
     }
 
-    /** Members of the partition the provider decided about last, ascending. */
+    /** Returns the members of the partition in the provider's last decision, in ascending order. */
     public int[] view() {
         return view.clone();
     }
 
-    /** Ring of {@link #view}. */
+    /** Returns the ring to which {@link #view} belongs. */
     public RingId viewRingId() {
         return viewRingId;
     }
@@ -230,8 +230,8 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     // ------------------------------------------------------------------------------------------------------------
 
     /**
-     * A line takes 63 characters of ids; the id that does not fit is cut there, followed by a backslash, and begins the next line
-     * in full.
+     * Logs a list of node ids, with at most 63 characters of ids per line. An id that does not fit is cut off with a
+     * backslash, and repeated in full at the start of the next line.
      */
     private void logNodes(String what, int[] nodes) {
         String prefix = what + '[' + nodes.length + "]:";
@@ -271,7 +271,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
                 56 + 4 * view.length);
     }
 
-    /** The original prints a pointer; a connection here is told apart well enough by its identity. */
+    /** Returns the text that stands in for the pointer that corosync logs here. */
     private static String pointer(@Nullable QuorumConnection connection) {
         return connection == null ? "(nil)" : "client";
     }

@@ -1,4 +1,4 @@
-/** Tells clients and services about quorum and membership (spec 30 §5). */
+/** Notifies clients and services of quorum and membership (spec 30 §5). */
 @NullMarked
 package org.quorate.services.quorum;
 

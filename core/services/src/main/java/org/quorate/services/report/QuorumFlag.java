@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.quorate.services.votequorum.VotequorumInfo;
 
-/** Words of the Flags line, in the order printed. */
+/** The flags in the Flags line of corosync-quorumtool, in the order in which they are printed. */
 public enum QuorumFlag {
     TWO_NODE(VotequorumInfo.TWO_NODE, "2Node"),
     QUORATE(VotequorumInfo.QUORATE, "Quorate"),
@@ -22,7 +22,7 @@ public enum QuorumFlag {
         this.word = word;
     }
 
-    /** Those that are set, in the order printed. */
+    /** Returns the flags that are set, in the order in which they are printed. */
     public static Set<QuorumFlag> of(VotequorumInfo info) {
         Set<QuorumFlag> set = EnumSet.noneOf(QuorumFlag.class);
         for (QuorumFlag flag : values()) {
@@ -33,7 +33,7 @@ public enum QuorumFlag {
         return set;
     }
 
-    /** As corosync-quorumtool prints it. */
+    /** Returns the name that corosync-quorumtool prints. */
     public String word() {
         return word;
     }

@@ -7,17 +7,17 @@ import org.quorate.base.RingId;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
- * The text of corosync-quorumtool (spec 50 §15), blanks at the ends of lines included, from what a node answers. The one place where
- * it is rendered.
+ * Renders the output of corosync-quorumtool (spec 50 §15) from a node's answers, including its trailing spaces. No
+ * other class renders this text.
  *
- * @param date as C's {@code ctime} gives it, without a line end
- * @param provider {@code quorum.provider}
- * @param nodeId of the node that answers
- * @param ringId of the last decision
- * @param quorate the decision
- * @param votes what votequorum says at the answering node, {@code null} without it
- * @param members the nodes of the partition in the order to be shown
- * @param options what the command line asked for
+ * @param date the date as C's {@code ctime} formats it, without a newline
+ * @param provider the value of {@code quorum.provider}
+ * @param nodeId the id of the queried node
+ * @param ringId the ring of the last quorum decision
+ * @param quorate that decision
+ * @param votes the votequorum state of the queried node, or {@code null} without votequorum
+ * @param members the nodes of the partition, in display order
+ * @param options the command line options
  */
 public record QuorumtoolReport(
         String date,
@@ -28,9 +28,9 @@ public record QuorumtoolReport(
         @Nullable VoteSummary votes,
         List<Row> members,
         Options options) {
-    /** Exit status of a quorate node. */
+    /** The exit status if the node is quorate. */
     public static final int EXIT_QUORATE = 0;
-    /** Exit status of a node that is not. */
+    /** The exit status if the node is not quorate. */
     public static final int EXIT_NOT_QUORATE = 2;
 
     private static final int LABEL_COLUMNS = 18;
@@ -43,8 +43,8 @@ public record QuorumtoolReport(
     /**
      * One node of the partition.
      *
-     * @param qdevice what it says of its quorum device
-     * @param name to be shown: from the nodelist, or addresses
+     * @param qdevice the state of its quorum device
+     * @param name the name to show, from the nodelist, or the node's addresses
      */
     public record Row(int nodeId, int votes, QdeviceState qdevice, String name) {
         public static Row of(VotequorumInfo info, String name) {
@@ -80,7 +80,7 @@ public record QuorumtoolReport(
         return quorate ? EXIT_QUORATE : EXIT_NOT_QUORATE;
     }
 
-    /** The whole output of {@code -s}, a line end after each line. */
+    /** Returns the whole output of {@code -s}, with a newline after each line. */
     public String text() {
         StringBuilder text = new StringBuilder(1024);
         heading(text, "Quorum information");
@@ -105,7 +105,7 @@ public record QuorumtoolReport(
         return text.append(membership()).toString();
     }
 
-    /** What {@code -l} prints: the table, an empty line before it. Without votequorum there are no rows. */
+    /** Returns the output of {@code -l}: an empty line and the table. Without votequorum, the table has no rows. */
     public String membership() {
         StringBuilder text = new StringBuilder(512);
         text.append('\n');

@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
- * The count of votes as one node has it.
+ * The vote count as one node sees it.
  *
- * @param quorum votes needed
- * @param flags in any order
- * @param device the quorum device that is registered here or at another member, {@code null} if none is known; whether it is
- *     registered here is among the flags
+ * @param quorum the number of votes needed
+ * @param flags the flags, in any order
+ * @param device the quorum device that is registered on this node or another member, or {@code null} if none is known;
+ *     the flags show whether it is registered on this node
  */
 public record VoteSummary(
         int expected,
@@ -26,12 +26,12 @@ public record VoteSummary(
     /**
      * The quorum device as this node knows it.
      *
-     * @param votes it would add
-     * @param casting whether they count now
+     * @param votes the votes that it can add
+     * @param casting whether those votes currently count
      */
     public record Device(String name, int votes, boolean casting) {}
 
-    /** What the answering node says of itself. */
+    /** Creates the summary from the queried node's information about itself. */
     public static VoteSummary of(VotequorumInfo local) {
         boolean known = local.has(VotequorumInfo.QDEVICE_REGISTERED)
                 || !local.qdeviceName().isEmpty();

@@ -1,4 +1,4 @@
-/** What the tools print about the services, rendered from their state (spec 50 §15). */
+/** Renders the state of the services as the command line tools print it (spec 50 §15). */
 @NullMarked
 package org.quorate.services.report;
 

@@ -7,8 +7,9 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * Memory and load of the machine in the map (spec 30 §8.1), where tools of the original expect them. Nothing is measured: the state
- * is that of a resource without a limit, which the original does not measure either, and a configured limit is refused by a warning.
+ * Publishes the cmap keys for the machine's memory and load (spec 30 §8.1), where corosync's tools expect them. Nothing
+ * is measured. The state is that of a resource without a limit, which corosync does not measure either. A configured
+ * limit is ignored with a warning.
  */
 public final class MachineResources {
     private static final long POLL_PERIOD_MS = 3000;
@@ -32,13 +33,14 @@ public final class MachineResources {
         cmap.set(prefix + "current", unmeasured);
         cmap.set(prefix + "last_updated", CmapValue.u64(0));
         cmap.set(prefix + "state", CmapValue.string("stopped"));
-        // The original reads it as a text, which the configuration file never gives, and so always takes its default.
+        // corosync reads this key as a string, which the configuration file never produces, and so always uses its
+        // default.
         cmap.set(prefix + "poll_period", CmapValue.u64(POLL_PERIOD_MS));
         if (cmap.getString(prefix + "max") != null) {
             log.log(
                     Subsystem.MON,
                     Level.WARNING,
-                    "%smax is configured, but this version does not measure %s: leave it out",
+                    "%smax is configured, but this version does not measure %s: remove the setting",
                     prefix,
                     name);
         }

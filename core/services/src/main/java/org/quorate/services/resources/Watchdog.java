@@ -18,8 +18,8 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.ProcessKeys;
 
 /**
- * What the original's watchdog service says and writes at the start and when a client changes a resource (spec 30 §8.2). No watchdog
- * is tickled, and none is armed: a configured one is refused by a warning.
+ * Reproduces the log lines and cmap keys of corosync's watchdog service, at startup and when a client changes a
+ * resource (spec 30 §8.2). No watchdog is armed or tickled; a configured one is ignored with a warning.
  */
 public final class Watchdog {
     private static final String TIMEOUT = "resources.watchdog_timeout";
@@ -30,14 +30,14 @@ public final class Watchdog {
     private static final String STATE = ".state";
     private static final String POLL_PERIOD = ".poll_period";
     private static final long DEFAULT_POLL_PERIOD_MS = 6000;
-    /** A resource that appears while the node runs. */
+    /** Matches the state key of a resource that appears while the node is running. */
     private static final Pattern NEW_STATE = Pattern.compile("(resources\\.(?:process|system)\\.[^.]+)\\.state");
-    /** What monitoring writes itself. */
+    /** The suffixes of the keys that the monitoring service writes itself. */
     private static final List<String> MEASURED = List.of(".current", ".last_updated");
 
     private final Cmap cmap;
     private final Log log;
-    /** Key prefixes of the resources, without the last dot. */
+    /** The key prefixes of the resources, without the last dot. */
     private final Set<String> watched = new TreeSet<>();
 
     public Watchdog(Cmap cmap, Log log) {
@@ -45,7 +45,7 @@ public final class Watchdog {
         this.log = log;
     }
 
-    /** Looks at the configured device and resources. */
+    /** Checks the configured device and resources, and starts tracking their keys. */
     public void start() {
         checkTimeout();
         checkDevice(cmap.getString("resources.watchdog_device"));
@@ -142,7 +142,8 @@ public final class Watchdog {
             warn("Watchdog disabled by configuration");
         } else {
             warn(
-                    "Watchdog %s is configured, but this version does not tickle watchdogs: leave resources.watchdog_device out",
+                    "Watchdog %s is configured, but this version does not support watchdog devices: remove"
+                            + " resources.watchdog_device",
                     device);
         }
     }

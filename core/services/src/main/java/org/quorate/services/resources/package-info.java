@@ -1,4 +1,4 @@
-/** The two services that watch the machine, as far as the configuration map shows them (spec 30 §8.1, §8.2). */
+/** Emulates the monitoring and watchdog services, as far as they are visible in cmap (spec 30 §8.1, §8.2). */
 @NullMarked
 package org.quorate.services.resources;
 

@@ -6,7 +6,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.services.framework.ServiceHeader;
 
 /**
- * The sender has nothing more to say for the current service (spec 30 §2.1), 32 bytes.
+ * The message that marks the end of the sender's messages for the current service (spec 30 §2.1), 32 bytes.
  *
  * <pre>
  *  0  header  id 0
@@ -29,7 +29,7 @@ record Barrier(RingId ringId) {
         return message;
     }
 
-    /** {@code null} if the message is too short. */
+    /** Decodes the message, or returns {@code null} if it is too short. */
     static @Nullable Barrier decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

@@ -7,7 +7,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.services.framework.ServiceHeader;
 
 /**
- * Which services the sender will synchronise (spec 30 §2.1), 552 bytes.
+ * The message that lists the services that the sender will synchronise (spec 30 §2.1), 552 bytes.
  *
  * <pre>
  *  0  header  id 1
@@ -40,7 +40,7 @@ record ServiceBuild(RingId ringId, int[] services) {
         return message;
     }
 
-    /** {@code null} if the message is too short or its count impossible. */
+    /** Decodes the message, or returns {@code null} if it is too short or its count is out of range. */
     static @Nullable ServiceBuild decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

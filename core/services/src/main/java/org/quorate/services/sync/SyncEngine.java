@@ -19,8 +19,9 @@ import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
 
 /**
- * After every regular configuration all members walk through the same services in ascending order, with a barrier after each,
- * so that every node activates a service at the same point of the message order (spec 30 §2).
+ * Synchronises the services after every regular configuration (spec 30 §2). All members step through the same services
+ * in ascending order, with a barrier after each, so that every node activates a service at the same point in the
+ * message order.
  */
 public final class SyncEngine {
     private static final int[] NOBODY = {};
@@ -31,19 +32,22 @@ public final class SyncEngine {
         BARRIER
     }
 
-    /** A service of the round; {@code participant} is {@code null} for one only others have. */
+    /** A service in the current round. {@code participant} is {@code null} for a service that only other nodes have. */
     private record Entry(int number, String name, @Nullable SyncParticipant participant) {}
 
-    /** Who synchronises here, asked anew at each round because services are unloaded at a stop. */
+    /**
+     * Lists the local services that synchronise. It is queried again for each round, because services are unloaded
+     * during shutdown.
+     */
     public interface Registry {
         /** Calls the consumer for every loaded service that synchronises, in ascending order. */
         void forEachParticipant(ParticipantConsumer consumer);
 
-        /** Whether the service is still loaded. */
+        /** Returns whether the service is still loaded. */
         boolean isLoaded(int service);
     }
 
-    /** Takes one participant. */
+    /** Receives one participant. */
     @FunctionalInterface
     public interface ParticipantConsumer {
         void accept(int number, String longName, SyncParticipant participant);
@@ -63,13 +67,18 @@ public final class SyncEngine {
     private boolean[] received = {};
     private final List<Entry> services = new ArrayList<>();
     private int index;
-    /** A sync message that found no room in the queue, retried at the next token. */
+    /** A sync message for which the queue had no room. It is retried at the next token. */
     private byte @Nullable [] unsent;
-    /** The first message of this round while it waits for the precondition. No member activates a service without it. */
+    /**
+     * The first message of this round, held back until the precondition is met. No member activates a service without
+     * it.
+     */
     private byte @Nullable [] heldBack;
 
     /**
-     * @param onComplete all services of this ring's round are activated
+     * Creates the engine.
+     *
+     * @param onComplete called when all services of a ring's round have been activated
      */
     public SyncEngine(
             OrderedSender sender,
@@ -86,12 +95,12 @@ public final class SyncEngine {
         this.onComplete = onComplete;
     }
 
-    /** A transitional configuration: who comes along. */
+    /** Records the members of a transitional configuration. */
     public void saveTransitional(int[] members) {
         transitional = members.clone();
     }
 
-    /** A regular configuration: begins a round (§2.3). */
+    /** Begins a round for a regular configuration (§2.3). */
     public void start(int[] newMembers, RingId newRingId) {
         ringId = newRingId;
         members = newMembers.clone();
@@ -122,9 +131,12 @@ public final class SyncEngine {
         }
     }
 
-    /** A configuration change while a round runs (§2.6): late messages of the old ring mean nothing from now on. */
+    /**
+     * Aborts the current round because of a configuration change (§2.6). Late messages of the old ring are ignored from
+     * now on.
+     */
     public void abort() {
-        // The abort callback runs while waiting in the barrier too, as in the newest version: cpg would keep old join
+        // The abort callback also runs during the barrier, as in the newest corosync. Otherwise cpg would keep old join
         // lists.
         if (state != State.SERVICE_LIST_BUILD && index < services.size()) {
             SyncParticipant participant = services.get(index).participant;
@@ -138,7 +150,7 @@ public final class SyncEngine {
         heldBack = null;
     }
 
-    /** A message of the sync group. */
+    /** Handles a message of the sync group. */
     public void onMessage(int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
         if (length < ServiceHeader.BYTES) {
             return;
@@ -157,7 +169,7 @@ public final class SyncEngine {
                 }
             }
             default -> {
-                // no other kind exists
+                // There are no other message types.
             }
         }
     }
@@ -203,7 +215,7 @@ public final class SyncEngine {
         channel.requestToken();
     }
 
-    /** The token has passed: the current service goes on (§2.5). */
+    /** Lets the current service continue, after the token has been passed on (§2.5). */
     public void onTokenSent() {
         if (unsent != null) {
             multicast(unsent);
@@ -223,7 +235,7 @@ public final class SyncEngine {
             }
             case UNSENT -> channel.requestToken();
             case WAITING -> {
-                // the service asks for a token when it can go on
+                // The service requests a token when it can continue.
             }
         }
     }
@@ -265,7 +277,7 @@ public final class SyncEngine {
         return -1;
     }
 
-    /** Notes the sender; whether all members have been heard now. */
+    /** Records the sender, and returns whether a message from every member has now arrived. */
     private boolean markReceived(int senderNodeId) {
         int member = memberIndex(senderNodeId);
         if (member < 0) {
@@ -281,7 +293,8 @@ public final class SyncEngine {
     }
 
     private void multicast(byte[] message) {
-        // Never ahead of a service's own messages that wait for room: a barrier promises that all of them are out.
+        // The message must not overtake a service's own queued messages, because a barrier guarantees that all of them
+        // have been sent.
         if (!channel.isBacklogged() && sender.send(Group.SYNC, message)) {
             unsent = null;
         } else {

@@ -1,4 +1,4 @@
-/** Walks all nodes of a new configuration through the services' synchronisation (spec 30 §2). */
+/** Takes all nodes of a new configuration through the synchronisation of the services (spec 30 §2). */
 @NullMarked
 package org.quorate.services.sync;
 

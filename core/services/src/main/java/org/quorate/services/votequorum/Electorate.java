@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All nodes ever heard of, this one included, and the votes of the quorum device (spec 30 §4.3). Dead nodes stay. */
+/**
+ * Holds the votes of all nodes ever seen, including this one, and of the quorum device (spec 30 §4.3). Dead nodes are
+ * kept.
+ */
 final class Electorate {
     final Voter us;
-    /** Votes the quorum device has to give, whether or not it gives them to somebody. */
+    /** The votes of the quorum device, whether or not it currently casts them. */
     int deviceVotes;
 
     /** The sum of the nodelist's votes; 0 without a nodelist. */
@@ -32,8 +35,8 @@ final class Electorate {
     }
 
     /**
-     * Adds a node before the first with a larger id, by the order of signed numbers, or, if there is none, before the last one: the
-     * original's order, which clients see in notifications and nothing else depends on.
+     * Adds a node before the first one with a larger id, compared as signed numbers, or before the last one if there is
+     * none. This is corosync's order. Clients see it in notifications, and nothing else depends on it.
      */
     Voter add(int nodeId) {
         int position = voters.size() - 1;
@@ -48,7 +51,7 @@ final class Electorate {
         return voter;
     }
 
-    /** In the order clients see. */
+    /** Returns the nodes in the order that clients see. */
     List<Voter> voters() {
         return voters;
     }
@@ -78,8 +81,9 @@ final class Electorate {
     }
 
     /**
-     * Returns the expected votes with those of a quorum device. A node expects the votes that {@code device.votes} gives only once all nodes
-     * have been present (spec 30 §4.4, step 15), so {@link #highestExpectedVotes} may include them on one node and not on another.
+     * Returns the expected votes, including those of a quorum device. A node expects the votes from
+     * {@code device.votes} only once all nodes have been present (spec 30 §4.4, step 15), so
+     * {@link #highestExpectedVotes} may include them on one node and not on another.
      */
     long expectedVotesWithDevice() {
         return Math.max(highestExpectedVotes(), deviceVotes == 0 ? 0 : (long) listedVotes + deviceVotes);
@@ -98,7 +102,7 @@ final class Electorate {
         return voter != null && voter.isMember();
     }
 
-    /** Votes come from the network: a sum never wraps. */
+    /** Caps a sum of votes at the largest int. Votes come from the network, and their sum must never wrap around. */
     static int saturated(long votes) {
         return (int) Math.min(votes, Integer.MAX_VALUE);
     }

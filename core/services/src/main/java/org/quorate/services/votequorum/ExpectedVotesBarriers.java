@@ -4,7 +4,10 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.services.framework.ServiceHost;
 
-/** Below what expected votes do not fall: by allow_downscale, and by expected_votes_tracking, which outlives the process. */
+/**
+ * Holds the lower bounds of the expected votes: one for allow_downscale, and one for expected_votes_tracking, which
+ * persists across restarts.
+ */
 final class ExpectedVotesBarriers {
     private final Cmap cmap;
     private final ServiceHost host;
@@ -16,7 +19,7 @@ final class ExpectedVotesBarriers {
         this.host = host;
     }
 
-    /** Of the configuration, or as set by a user since. */
+    /** Returns the barrier from the configuration, or the one that a user has set since. */
     int configured() {
         return configured;
     }
@@ -26,12 +29,12 @@ final class ExpectedVotesBarriers {
         cmap.set("runtime.votequorum.ev_barrier", CmapValue.u32(barrier));
     }
 
-    /** The most votes ever expected. */
+    /** Returns the highest number of votes ever expected. */
     int tracked() {
         return tracked;
     }
 
-    /** Reads what an earlier process stored. */
+    /** Loads the barrier that an earlier process stored. */
     int loadTracked() {
         tracked = Math.max(0, host.loadExpectedVotesTracking());
         publishTracked();

@@ -8,8 +8,9 @@ import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.SyncPrecondition;
 
 /**
- * The grantor's half of the quorum lease (docs/operating/failures.md): a new ring is not synchronised while a node outside of it may hold a lease of this
- * node. That holds however the ring came about, so safety does not depend on whose failed list was believed.
+ * Implements the grantor's side of the quorum lease (docs/operating/failures.md): a new ring is not synchronised while
+ * a node outside it may still hold a lease from this node. This applies however the ring was formed, so safety does not
+ * depend on whose failed list was accepted.
  */
 final class LeaseWait implements SyncPrecondition {
     private final MemberLeases leases;
@@ -18,7 +19,11 @@ final class LeaseWait implements SyncPrecondition {
     private final Timer end;
     private int[] members = {};
 
-    /** @param isMajorityAlone whether this node has more than half of the expected votes by itself */
+    /**
+     * Creates the precondition.
+     *
+     * @param isMajorityAlone whether this node has more than half of the expected votes by itself
+     */
     LeaseWait(MemberLeases leases, Timers timers, ServiceChannel channel, BooleanSupplier isMajorityAlone) {
         this.leases = leases;
         this.timers = timers;

@@ -4,9 +4,9 @@ package org.quorate.services.votequorum;
 final class NodeFlag {
     /** The sender considers itself quorate. */
     static final int QUORATE = 1;
-    /** Graceful leave, only with allow_downscale. */
+    /** The sender is leaving cleanly. This is used only with allow_downscale. */
     static final int LEAVING = 2;
-    /** wait_for_all is still waiting at the sender. */
+    /** The sender is still waiting for all nodes, because of wait_for_all. */
     static final int WAIT_FOR_ALL_STATUS = 4;
     /** The sender has not yet been in a configuration of more than one node. */
     static final int FIRST = 8;
@@ -19,9 +19,10 @@ final class NodeFlag {
 
     static final int QDEVICE_MASTER_WINS = 128;
     /**
-     * Ours, ignored by the original: the tie breaker of the last quorate partition the sender was in is not in this ring, so that
-     * another half may have it; or the sender was in none since it started, and does not know. Far from the original's bits, and set
-     * only where {@code auto_tie_breaker} is.
+     * The tie breaker node of the sender's last quorate partition is not in this ring, so the other half may have it.
+     * The flag is also set if the sender has not been in a quorate partition since it started, and so cannot know. This
+     * is a Quorate extension that corosync ignores. It is far from corosync's bits, and is set only with
+     * {@code auto_tie_breaker}.
      */
     static final int TIE_BREAKER_ELSEWHERE = 1 << 30;
 

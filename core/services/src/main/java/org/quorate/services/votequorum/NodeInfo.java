@@ -6,7 +6,7 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * What a node says about itself or the quorum device (spec 30 §4.1), 32 bytes.
+ * The message in which a node reports its own votes or those of the quorum device (spec 30 §4.1), 32 bytes.
  *
  * <pre>
  *  0  header  function 0
@@ -36,7 +36,7 @@ record NodeInfo(int nodeId, int votes, int expectedVotes, int flags) {
         return message;
     }
 
-    /** {@code null} if the message is too short or a number of votes is beyond 2³¹−1. */
+    /** Decodes the message, or returns {@code null} if it is too short or a number of votes exceeds 2³¹−1. */
     static @Nullable NodeInfo decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

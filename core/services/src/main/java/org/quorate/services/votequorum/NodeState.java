@@ -1,6 +1,6 @@
 package org.quorate.services.votequorum;
 
-/** Whether a node counts (spec 30 §4.2). */
+/** The membership state of a node, which determines whether its votes count (spec 30 §4.2). */
 public enum NodeState {
     MEMBER(1),
     DEAD(2),
@@ -12,7 +12,7 @@ public enum NodeState {
         this.number = number;
     }
 
-    /** As clients see it. */
+    /** Returns the number that clients see. */
     public int number() {
         return number;
     }

@@ -2,13 +2,16 @@ package org.quorate.services.votequorum;
 
 import java.nio.charset.StandardCharsets;
 
-/** The name of a quorum device on the wire: NUL terminated in 255 bytes, what follows the NUL is arbitrary. */
+/**
+ * Encodes and decodes the name of a quorum device. It is NUL-terminated in a field of 255 bytes, and the bytes after
+ * the NUL are arbitrary.
+ */
 final class QdeviceName {
     static final int FIELD_BYTES = 255;
 
     private QdeviceName() {}
 
-    /** Whether the name fits its field with the NUL. */
+    /** Returns whether the name is not empty and fits into its field together with the NUL. */
     static boolean fits(String name) {
         return !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length < FIELD_BYTES;
     }

@@ -6,7 +6,7 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * A quorum device was registered or unregistered at the sender (spec 30 §4.1), 280 bytes.
+ * The message that registers or unregisters a quorum device at the sender (spec 30 §4.1), 280 bytes.
  *
  * <pre>
  *  0  header    function 2
@@ -30,7 +30,7 @@ record QdeviceRegistration(boolean register, String name) {
         return message;
     }
 
-    /** {@code null} if the message is too short or the operation unknown. */
+    /** Decodes the message, or returns {@code null} if it is too short or the operation is unknown. */
     static @Nullable QdeviceRegistration decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

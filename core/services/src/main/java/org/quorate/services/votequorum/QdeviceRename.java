@@ -5,7 +5,7 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * The quorum device changes its name (spec 30 §4.1), 528 bytes.
+ * The message that renames the quorum device (spec 30 §4.1), 528 bytes.
  *
  * <pre>
  *  0  header    function 3
@@ -29,7 +29,7 @@ record QdeviceRename(String oldName, String newName) {
         return message;
     }
 
-    /** {@code null} if the message is too short. */
+    /** Decodes the message, or returns {@code null} if it is too short. */
     static @Nullable QdeviceRename decode(byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

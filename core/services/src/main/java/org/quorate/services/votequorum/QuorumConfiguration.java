@@ -16,8 +16,9 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.QuorumKeys;
 
 /**
- * Reads the quorum section and the nodelist from the configuration map (spec 30 §4.4; the step numbers below are the spec's). At
- * start an impossible combination is an error; at run time it is logged and the device or option concerned is switched off.
+ * Reads the quorum section and the nodelist from the configuration map (spec 30 §4.4; the step numbers below are the
+ * spec's). At startup, an invalid combination is an error. At run time it is logged, and the affected device or option
+ * is disabled.
  */
 final class QuorumConfiguration {
     private static final String ERROR = "configuration error: ";
@@ -28,7 +29,9 @@ final class QuorumConfiguration {
     private final boolean allowUnsafe;
 
     /**
-     * @param allowUnsafe accept combinations that can make two partitions quorate at once, as the original does
+     * Creates a reader.
+     *
+     * @param allowUnsafe whether to accept, as corosync does, combinations that allow split brain
      */
     QuorumConfiguration(Cmap cmap, Log log, boolean allowUnsafe) {
         this.cmap = cmap;
@@ -36,17 +39,17 @@ final class QuorumConfiguration {
         this.allowUnsafe = allowUnsafe;
     }
 
-    /** What a reading needs to know of the running service. */
+    /** The state of the running service on which reading the configuration depends. */
     record Situation(boolean runtime, boolean deviceRegistered, int expectedVotesTracked) {}
 
     /**
-     * What a reading gives besides the settings.
+     * The results of reading the configuration, other than the settings.
      *
      * @param error why the service cannot start, or {@code null}
-     * @param usable false if the values below must not be taken over
-     * @param ownVotes of this node
-     * @param expectedVotes that this node begins with; {@link #UNSET} to keep the present ones
-     * @param deviceVotes of the quorum device; {@link #UNSET} to keep the present ones
+     * @param usable false if the values below must not be applied
+     * @param ownVotes the votes of this node
+     * @param expectedVotes the expected votes with which this node begins; {@link #UNSET} to keep the current ones
+     * @param deviceVotes the votes of the quorum device; {@link #UNSET} to keep the current ones
      * @param listedVotes the sum of the nodelist's votes; 0 without a nodelist
      */
     record Reading(
@@ -69,17 +72,17 @@ final class QuorumConfiguration {
         }
     }
 
-    /** The nodelist as far as votes go. */
+    /** The number of nodes and the votes in the nodelist. */
     private record NodeList(int count, int expectedVotes, int ownVotes) {
         boolean isPresent() {
             return count > 0;
         }
     }
 
-    /** The device subsection; votes UNSET if not given. */
+    /** The device subsection. {@code votes} is UNSET if it is not configured. */
     private record Device(boolean configured, int votes) {}
 
-    /** Loads the tracked expected votes when the start options turn out to want them. */
+    /** Loads the tracked expected votes, if the startup options turn out to need them. */
     @FunctionalInterface
     interface TrackedVotes {
         int load();
@@ -122,7 +125,7 @@ final class QuorumConfiguration {
                 settings.deviceAllowed = false;
             }
         }
-        // Step 1, here so that a reading given up in step 3 leaves the settings alone
+        // Step 1 comes this late so that a failure in step 3 leaves the settings unchanged.
         settings.twoNode = twoNode;
         settings.tieBreaker = settings.tieBreakerAtStart;
         // Step 5
@@ -149,7 +152,7 @@ final class QuorumConfiguration {
         return derive(settings, situation.runtime, device, nodeList, expectedVotes, tracked);
     }
 
-    /** Steps 13 to 16. */
+    /** Derives the votes (steps 13 to 16). */
     private Reading derive(
             QuorumSettings settings, boolean runtime, Device device, NodeList nodeList, int configured, int tracked) {
         int deviceVotes = device.votes;
@@ -224,7 +227,7 @@ final class QuorumConfiguration {
         return new Device(true, u32("quorum.device.votes", UNSET));
     }
 
-    /** Step 5: what never changes while the service runs. */
+    /** Reads the options that never change while the service is running (step 5). */
     private void readStartOptions(QuorumSettings settings) {
         settings.allowDownscale = isOn(QuorumKeys.ALLOW_DOWNSCALE);
         settings.expectedVotesTracking = isOn(QuorumKeys.EXPECTED_VOTES_TRACKING) || settings.allowDownscale;
@@ -267,8 +270,8 @@ final class QuorumConfiguration {
     }
 
     /**
-     * Combinations with which both halves of a cluster can be quorate (docs/operating/differences.md 1): refused at start, at run time two_node
-     * is not taken over.
+     * Checks for combinations that allow split brain (docs/operating/differences.md 1). They are refused at startup; at
+     * run time, two_node is not applied.
      *
      * @return why the service must not start, or {@code null}
      */
@@ -279,7 +282,7 @@ final class QuorumConfiguration {
             ConfigurationError error = error(
                             ErrorCode.UNSAFE_TWO_NODE,
                             "two_node is set, but the cluster has " + nodes
-                                    + " nodes: after a split both parts could be quorate")
+                                    + " nodes: after a network partition, both sides could be quorate (split brain)")
                     .withSuffix(". Remove two_node, or set quorum.allow_unsafe_two_node: yes to accept the risk");
             if (!runtime) {
                 return error;
@@ -297,20 +300,23 @@ final class QuorumConfiguration {
                 && !isAllowed(QuorumKeys.ALLOW_UNSAFE_AUTO_TIE_BREAKER)) {
             return error(
                             ErrorCode.UNSAFE_TIE_BREAKER_LIST,
-                            "auto_tie_breaker_node is a list and wait_for_all is not set: parts of the cluster that start"
-                                    + " apart could both be quorate")
+                            "auto_tie_breaker_node is a list and wait_for_all is not set: two partitions that start"
+                                    + " separately could both be quorate (split brain)")
                     .withSuffix(
                             ". Set wait_for_all, or set quorum.allow_unsafe_auto_tie_breaker: yes to accept the risk");
         }
         return null;
     }
 
-    /** A reload may bring the permission together with what it permits. */
+    /**
+     * Returns whether an unsafe setting is allowed. The key is read each time, because a reload may bring it together
+     * with that setting.
+     */
     private boolean isAllowed(Key key) {
         return allowUnsafe || isOn(key);
     }
 
-    /** Steps 7 and 8. */
+    /** Resolves conflicts between the tie breaker and other options (steps 7 and 8). */
     private @Nullable ConfigurationError reconcileTieBreaker(QuorumSettings settings, NodeList nodeList) {
         if (settings.twoNode && settings.tieBreaker.isOn()) {
             crit("two_node and auto_tie_breaker are both specified but are not compatible.");
@@ -338,7 +344,7 @@ final class QuorumConfiguration {
         return null;
     }
 
-    /** Steps 9 to 12. */
+    /** Resolves conflicts between the quorum device and other options (steps 9 to 12). */
     private @Nullable ConfigurationError reconcileDevice(
             QuorumSettings settings, Device device, NodeList nodeList, int expectedVotes, boolean runtime) {
         ConfigurationError conflict =
@@ -405,7 +411,7 @@ final class QuorumConfiguration {
         return Electorate.saturated(KeyValues.of(cmap).number(key));
     }
 
-    /** Values beyond 2³¹−1 count as that. */
+    /** Reads a u32 key, and caps its value at 2³¹−1. */
     private int u32(String key, int defaultValue) {
         return Electorate.saturated(cmap.getInteger(key, CmapType.U32, defaultValue));
     }

@@ -12,8 +12,8 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.services.framework.ServiceChannel;
 
 /**
- * The quorum device of this node: a client that registers, says whether it votes for this partition, and must say so again in time
- * (spec 30 §4.8, §4.10).
+ * Manages this node's quorum device (spec 30 §4.8, §4.10). The device is a client that registers, and then polls
+ * regularly to report whether it votes for this partition.
  */
 public final class QuorumDevice {
     private static final long NANOS_PER_MS = 1_000_000;
@@ -29,7 +29,7 @@ public final class QuorumDevice {
     private String name = "";
     private @Nullable Consumer<StatusCode> pendingRegistration;
     private RingId ringId = RingId.NONE;
-    /** The round of synchronisation waits for the device. */
+    /** Whether the current synchronisation is waiting for the device to poll. */
     private boolean waitingForPoll;
 
     QuorumDevice(
@@ -51,12 +51,12 @@ public final class QuorumDevice {
 
     // ---- state
 
-    /** Name of the registered or remembered quorum device; empty if none. */
+    /** Returns the name of the registered or remembered quorum device, or an empty string if there is none. */
     public String name() {
         return name;
     }
 
-    /** The device waits for a poll with this ring id. */
+    /** Returns the ring id that the next poll must carry. */
     public RingId lastSyncRingId() {
         return ringId;
     }
@@ -70,8 +70,9 @@ public final class QuorumDevice {
     /**
      * Registers a quorum device.
      *
-     * @param reply the outcome, at once or when the message has come back: {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link
-     *     StatusCode#EXIST}, {@link StatusCode#TRY_AGAIN}, {@link StatusCode#INVALID_PARAM}
+     * @param reply receives the outcome, at once or when the registration message is delivered: {@link StatusCode#OK},
+     *     {@link StatusCode#ACCESS}, {@link StatusCode#EXIST}, {@link StatusCode#TRY_AGAIN} or
+     *     {@link StatusCode#INVALID_PARAM}
      */
     public void register(String newName, Consumer<StatusCode> reply) {
         if (!settings.deviceAllowed) {
@@ -101,7 +102,10 @@ public final class QuorumDevice {
         }
     }
 
-    /** {@link StatusCode#OK}, {@link StatusCode#NOT_EXIST} or {@link StatusCode#INVALID_PARAM}. */
+    /**
+     * Unregisters the device. Returns {@link StatusCode#OK}, {@link StatusCode#NOT_EXIST} or
+     * {@link StatusCode#INVALID_PARAM}.
+     */
     public StatusCode unregister(String registeredName) {
         Voter us = electorate.us;
         if (!isRegistered()) {
@@ -121,7 +125,10 @@ public final class QuorumDevice {
         return StatusCode.OK;
     }
 
-    /** Renames the device everywhere: {@link StatusCode#OK}, {@link StatusCode#NOT_EXIST} or {@link StatusCode#INVALID_PARAM}. */
+    /**
+     * Renames the device on all nodes. Returns {@link StatusCode#OK}, {@link StatusCode#NOT_EXIST} or
+     * {@link StatusCode#INVALID_PARAM}.
+     */
     public StatusCode rename(String oldName, String newName) {
         if (!isRegistered()) {
             return StatusCode.NOT_EXIST;
@@ -134,11 +141,13 @@ public final class QuorumDevice {
     }
 
     /**
-     * The device is alive and votes or not; to be called again within {@code quorum.device.timeout}.
+     * Records that the device is alive, and whether it casts its vote. It must be called again within
+     * {@code quorum.device.timeout}.
      *
-     * @param polledRingId the ring the device decided about; another than the last synchronised one is ignored
-     * @return {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link StatusCode#NOT_EXIST}, {@link StatusCode#MESSAGE_ERROR}
-     *     (ring) or {@link StatusCode#INVALID_PARAM} (name)
+     * @param polledRingId the ring to which the device's decision applies; the poll is ignored unless this is the ring
+     *     of the latest synchronisation
+     * @return {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link StatusCode#NOT_EXIST},
+     *     {@link StatusCode#MESSAGE_ERROR} (wrong ring) or {@link StatusCode#INVALID_PARAM} (wrong name)
      */
     public StatusCode poll(String registeredName, boolean castVote, RingId polledRingId) {
         StatusCode refused = refusal();
@@ -166,9 +175,11 @@ public final class QuorumDevice {
     }
 
     /**
-     * A partition with a node the device votes for is quorate whatever its votes.
+     * Sets master_wins, with which a partition is quorate regardless of its votes if the device votes for one of its
+     * nodes.
      *
-     * @return {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link StatusCode#NOT_EXIST} or {@link StatusCode#INVALID_PARAM}
+     * @return {@link StatusCode#OK}, {@link StatusCode#ACCESS}, {@link StatusCode#NOT_EXIST} or
+     *     {@link StatusCode#INVALID_PARAM}
      */
     public StatusCode setMasterWins(String registeredName, boolean allow) {
         StatusCode refused = refusal();
@@ -254,7 +265,9 @@ public final class QuorumDevice {
 
     // ---- synchronisation
 
-    /** The members have changed: a device that is alive is asked what it thinks of it, and waited for. */
+    /**
+     * Handles a membership change. If the device is alive, the synchronisation waits for its decision on the new ring.
+     */
     void syncInit(RingId newRingId) {
         ringId = newRingId;
         waitingForPoll = isRegistered() && electorate.us.has(NodeFlag.QDEVICE_ALIVE);
@@ -268,7 +281,7 @@ public final class QuorumDevice {
         }
     }
 
-    /** Tells the others that there is a device. */
+    /** Announces the device's name to the other nodes, if one is known. */
     void sendName() {
         if (!name.isEmpty()) {
             sender.registration(true, name);

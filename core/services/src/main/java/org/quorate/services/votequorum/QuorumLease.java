@@ -11,9 +11,9 @@ import org.quorate.services.framework.NodeLists;
 import org.quorate.services.framework.ServiceChannel;
 
 /**
- * The holder's half of the quorum lease (docs/operating/failures.md): a node gives up quorum as soon as the nodes from which it holds no lease could form
- * a majority without it. It then leaves its ring. Clients rely on all members of a ring having the same verdict at each message, so a node must
- * not lose quorum alone and stay.
+ * Implements the holder's side of the quorum lease (docs/operating/failures.md): a node gives up quorum as soon as the
+ * nodes from which it holds no lease could form a majority without it. It then leaves its ring. Clients rely on all
+ * members of a ring having the same quorum state at each message, so a node must not lose quorum alone and stay.
  */
 public final class QuorumLease {
     private record Member(int nodeId, int votes) {}
@@ -27,7 +27,8 @@ public final class QuorumLease {
     private final Timer expiry;
     private final Timer isolation;
 
-    // The quorate partition that clients were last told of; no members if there is none.
+    // These fields describe the quorate partition that was last reported to clients. There are no members if there is
+    // none.
     private List<Member> members = List.of();
     private long expectedVotes;
     private long absentVotes;
@@ -35,7 +36,11 @@ public final class QuorumLease {
     private boolean hasExpired;
     private boolean isAwaitingGrants;
 
-    /** @param announceLoss tells the clients that the partition they know of is not quorate any more */
+    /**
+     * Creates the lease.
+     *
+     * @param announceLoss notifies the clients that the partition they know is no longer quorate
+     */
     QuorumLease(
             MemberLeases leases,
             Electorate electorate,
@@ -53,28 +58,34 @@ public final class QuorumLease {
         this.isolation = timers.create("leave after the quorum lease", leases::isolate);
     }
 
-    /** Whether this node must report no quorum, whatever the votes say. */
+    /** Returns whether this node must report no quorum, regardless of the votes. */
     boolean hasExpired() {
         return hasExpired;
     }
 
-    /** A synchronisation has come to the votes. */
+    /** Requests leases from the members, when a synchronisation reaches votequorum. */
     void renew() {
         leases.renew();
     }
 
-    /** Whether that synchronisation must wait, so that the lease does not expire as soon as the ring is in service. */
+    /**
+     * Returns whether that synchronisation must wait for grants, so that the lease does not expire as soon as the ring
+     * is in service.
+     */
     boolean awaitsGrants() {
         isAwaitingGrants = leases.isGrantPending();
         return isAwaitingGrants;
     }
 
-    /** A ring is synchronised. An expired lease is forgotten if this node has been in a ring of its own since. */
+    /**
+     * Records that a ring has been synchronised. An expired lease is cleared if this node has been in a single-node
+     * ring since.
+     */
     void onNewRing() {
         hasExpired &= isolation.isArmed();
     }
 
-    /** Takes note of a verdict before clients are told of it; {@link #hasExpired} may be true afterwards. */
+    /** Records a quorum decision before it is reported to clients. {@link #hasExpired} may be true afterwards. */
     void cover(int[] partition, boolean isQuorate) {
         List<Member> voters = new ArrayList<>();
         for (Voter voter : electorate.voters()) {
@@ -88,7 +99,7 @@ public final class QuorumLease {
         boolean _ = expiresNow();
     }
 
-    /** Looks at the leases again, because they have changed or time has passed. */
+    /** Checks the leases again, because they have changed or time has passed. */
     public void review() {
         if (isAwaitingGrants && !awaitsGrants()) {
             channel.requestToken();
@@ -119,7 +130,9 @@ public final class QuorumLease {
         return true;
     }
 
-    /** The first time at which absent nodes and members whose leases have ended are a majority. */
+    /**
+     * Returns the earliest time at which the absent nodes and the members whose leases have expired form a majority.
+     */
     private long endNanos() {
         List<Member> byEnd = new ArrayList<>(members);
         byEnd.sort(Comparator.comparingLong(member -> leases.heldUntilNanos(member.nodeId())));
@@ -134,8 +147,9 @@ public final class QuorumLease {
     }
 
     /**
-     * All other members agree that these are silent. They are evicted if the others are a majority by their own votes, because only then has the
-     * lease of the silent ones expired. Where a quorum device, a tie breaker or {@code two_node} must decide, the timeouts apply.
+     * Handles the agreement of all other members that these nodes are silent. They are evicted if the others are a
+     * majority by their own votes, because only then has the silent nodes' lease expired. If a quorum device, a tie
+     * breaker or {@code two_node} must decide, the usual timeouts apply.
      */
     public void onSilenceAgreed(int[] silent) {
         long remainingVotes = 0;
@@ -149,8 +163,8 @@ public final class QuorumLease {
     }
 
     /**
-     * Returns whether clients were last told of a quorate partition, and these nodes have no majority, even with the quorum device. A node that
-     * has never been a member counts as one vote.
+     * Returns whether the partition last reported to clients was quorate, and these nodes have no majority, even with
+     * the quorum device. A node that has never been a member counts as one vote.
      */
     public boolean wouldLoseMajority(int[] remaining) {
         long votes = electorate.deviceVotes;
@@ -165,7 +179,7 @@ public final class QuorumLease {
         return 2 * votes > expectedVotes;
     }
 
-    /** The service is unloaded, and has no clients any more. */
+    /** Stops the lease, because the service is unloaded and no longer has clients. */
     void stop() {
         members = List.of();
         expiry.cancel();

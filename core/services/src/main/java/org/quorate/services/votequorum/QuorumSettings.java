@@ -3,16 +3,19 @@ package org.quorate.services.votequorum;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.QuorumKeys;
 
-/** The quorum section as it is in force (spec 30 §4.4). Owned by {@link VotequorumService}, filled by {@link QuorumConfiguration}. */
+/**
+ * The effective settings of the quorum section (spec 30 §4.4). {@link VotequorumService} owns them, and
+ * {@link QuorumConfiguration} fills them in.
+ */
 final class QuorumSettings {
 
     boolean twoNode;
     boolean waitForAll;
-    /** wait_for_all was not set and follows two_node. */
+    /** Whether wait_for_all is not configured, and so follows two_node. */
     boolean waitForAllFollowsTwoNode;
 
     TieBreaker tieBreaker = TieBreaker.NONE;
-    /** As read at start, before an odd number of nodes switched it off. */
+    /** The tie breaker as read at startup, before an odd number of nodes may have disabled it. */
     TieBreaker tieBreakerAtStart = TieBreaker.NONE;
 
     boolean lastManStanding;

@@ -5,13 +5,14 @@ import java.util.List;
 /**
  * Whether this node is quorate, and which nodes it knows.
  *
- * @param nodes dead ones too, in the original's peculiar order; node 0 is the quorum device, if it is registered here
+ * @param nodes all nodes, including dead ones, in corosync's unusual order; node 0 is the quorum device, if it is
+ *     registered on this node
  */
 public record QuorumState(boolean quorate, List<Node> nodes) {
     public QuorumState {
         nodes = List.copyOf(nodes);
     }
 
-    /** One node and whether it counts. */
+    /** One node and its membership state. */
     public record Node(int nodeId, NodeState state) {}
 }

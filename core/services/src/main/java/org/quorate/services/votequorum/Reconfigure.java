@@ -6,7 +6,7 @@ import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * A change of votes asked for by an operator (spec 30 §4.1), 32 bytes.
+ * The message that carries an operator's change to the votes (spec 30 §4.1), 32 bytes.
  *
  * <pre>
  *  0  header  function 1
@@ -37,7 +37,10 @@ record Reconfigure(int nodeId, int value, int parameter) {
         return message;
     }
 
-    /** {@code null} if the message is too short, the value beyond 2³¹−1 or the parameter unknown. */
+    /**
+     * Decodes the message, or returns {@code null} if it is too short, the value exceeds 2³¹−1 or the parameter is
+     * unknown.
+     */
     static @Nullable Reconfigure decode(Endian order, byte[] buffer, int offset, int length) {
         if (length < BYTES) {
             return null;

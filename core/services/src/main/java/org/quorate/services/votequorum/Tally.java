@@ -35,7 +35,9 @@ final class Tally {
     private int[] previousMembers = NOBODY;
 
     /**
-     * @param onQuorumChanged quorum was gained or lost by a count
+     * Creates the calculator.
+     *
+     * @param onQuorumChanged called when a count gains or loses quorum
      */
     Tally(
             QuorumSettings settings,
@@ -60,7 +62,7 @@ final class Tally {
         countListeners.add(listener);
     }
 
-    /** Votes needed. */
+    /** Returns the number of votes needed for quorum. */
     int quorum() {
         return quorum;
     }
@@ -73,7 +75,7 @@ final class Tally {
         return waitingForAll;
     }
 
-    /** Of the ring. */
+    /** Returns the members of the ring. */
     int[] members() {
         return members;
     }
@@ -92,10 +94,10 @@ final class Tally {
     }
 
     /**
-     * Counts, and decides.
+     * Counts the votes and decides on quorum.
      *
      * @param allowDecrease whether the quorum may fall below the current one
-     * @param byCurrentNodes expect no more votes than there are members
+     * @param byCurrentNodes whether to expect no more votes than there are members
      */
     void recalculate(boolean allowDecrease, boolean byCurrentNodes) {
         Voter us = electorate.us;
@@ -125,17 +127,17 @@ final class Tally {
         countListeners.forEach(Runnable::run);
     }
 
-    /** As {@link VoteCount#of}; decides nothing. */
+    /** Counts the votes with {@link VoteCount#of}, without deciding anything. */
     VoteCount count(boolean allowDecrease, boolean allowDownscale, int maxExpected) {
         log.electorate(electorate);
         return VoteCount.of(
                 electorate, settings, allowDecrease, allowDownscale, maxExpected, barriers.configured(), quorum);
     }
 
-    /** The decision of spec 30 §4.5, by its steps. */
+    /** Decides on quorum, following the steps of spec 30 §4.5. */
     private void decide(int totalVotes) {
         Voter us = electorate.us;
-        // 1
+        // Step 1
         if (settings.waitForAll && waitingForAll) {
             if (totalVotes != us.expectedVotes) {
                 log.log(
@@ -150,36 +152,36 @@ final class Tally {
             }
             setWaitingForAll(false);
         }
-        // 2
+        // Step 2
         boolean nowQuorate = quorum <= totalVotes;
         if (nowQuorate) {
             tie.rememberNodeIds();
         }
-        // 3
+        // Step 3
         if (settings.tieBreaker.isOn()
                 && totalVotes == us.expectedVotes / 2
                 && previousMembers.length - members.length < quorum
                 && tie.isWonBy(members, previousMembers)) {
             nowQuorate = true;
         }
-        // 4
+        // Step 4
         if (!nowQuorate && us.has(NodeFlag.QDEVICE_MASTER_WINS) && someMemberIsMaster()) {
             log.debug("node is quorate as part of master_wins partition");
             nowQuorate = true;
         }
-        // 5
+        // Step 5
         boolean changed = quorate != nowQuorate;
         if (changed) {
             log.debug(nowQuorate ? "quorum regained, resuming activity" : "quorum lost, blocking activity");
         }
         quorate = nowQuorate;
         us.set(NodeFlag.QUORATE, quorate);
-        // 6
+        // Step 6
         if (settings.waitForAll) {
             setWaitingForAll(!quorate);
         }
         checkDecision(totalVotes);
-        // 7
+        // Step 7
         if (changed) {
             onQuorumChanged.run();
         }
@@ -196,27 +198,33 @@ final class Tally {
 
     // ---- invariants
 
-    /** Before anybody hears of it. */
+    /** Checks a decision before it is announced. */
     private void checkDecision(int totalVotes) {
         boolean isByCountAlone = !settings.tieBreaker.isOn() && !electorate.us.has(NodeFlag.QDEVICE_MASTER_WINS);
-        require(!quorate || !isByCountAlone || totalVotes >= quorum, "quorum needs its votes", this);
+        require(
+                !quorate || !isByCountAlone || totalVotes >= quorum,
+                "a quorate partition has at least the required votes",
+                this);
         require(
                 totalVotes <= (long) electorate.memberVotes() + electorate.deviceVotes,
                 "only members and the device give votes",
                 this);
     }
 
-    /** After each input. */
+    /** Checks the cheap invariants. It runs after each input. */
     void check() {
         Voter us = electorate.us;
         require(
                 quorate == us.has(NodeFlag.QUORATE) && waitingForAll == us.has(NodeFlag.WAIT_FOR_ALL_STATUS),
-                "other nodes are told what was decided",
+                "the flags sent to other nodes match the quorum decision",
                 this);
     }
 
     void audit() {
-        require(!(quorate && settings.waitForAll && waitingForAll), "who waits for all is not quorate", this);
+        require(
+                !(quorate && settings.waitForAll && waitingForAll),
+                "a node that is waiting for all nodes is not quorate",
+                this);
         Set<Integer> seen = new HashSet<>();
         for (Voter voter : electorate.voters()) {
             require(seen.add(voter.nodeId), "no node votes twice", this);

@@ -5,19 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which half of an even split wins (spec 30 §4.4, §4.5).
+ * The setting that determines which half of an even split wins (spec 30 §4.4, §4.5).
  *
- * @param list node ids in order of preference, only for {@link Kind#LIST}
+ * @param list the node ids in order of preference, only for {@link Kind#LIST}
  */
 record TieBreaker(Kind kind, List<Integer> list) {
     static final TieBreaker NONE = new TieBreaker(Kind.NONE, List.of());
     static final TieBreaker LOWEST = new TieBreaker(Kind.LOWEST, List.of());
     static final TieBreaker HIGHEST = new TieBreaker(Kind.HIGHEST, List.of());
 
-    /** More nodes than a ring can have. */
+    /** The maximum length of the list, which is the most nodes that a ring can have. */
     private static final int MAX_LIST = 384;
 
-    /** With the numbers of {@code runtime.votequorum.atb_type}. */
+    /** The kinds of tie breaker, with the numbers of {@code runtime.votequorum.atb_type}. */
     enum Kind {
         NONE(0),
         LOWEST(1),
@@ -35,7 +35,7 @@ record TieBreaker(Kind kind, List<Integer> list) {
         return kind != Kind.NONE;
     }
 
-    /** The value of auto_tie_breaker_node, or {@code null} if it is none of the three forms. */
+    /** Parses the value of auto_tie_breaker_node. Returns {@code null} if it has none of the three forms. */
     static @Nullable TieBreaker parse(String text) {
         if (text.equals("lowest")) {
             return LOWEST;
@@ -57,7 +57,7 @@ record TieBreaker(Kind kind, List<Integer> list) {
         return list.isEmpty() ? null : new TieBreaker(Kind.LIST, List.copyOf(list));
     }
 
-    /** The decimal number a word begins with, 0 if none or beyond 32 bits. */
+    /** Returns the decimal number with which a word begins, or 0 if there is none or it exceeds 32 bits. */
     private static long leadingNumber(String word) {
         long number = 0;
         for (int i = 0; i < word.length() && word.charAt(i) >= '0' && word.charAt(i) <= '9'; i++) {

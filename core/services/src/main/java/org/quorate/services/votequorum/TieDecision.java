@@ -6,10 +6,11 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.services.framework.NodeLists;
 
 /**
- * Which half of a split partition goes on, if the configuration has a tie breaker (spec 30 §4.5).
+ * Decides which half of an even split stays quorate, if a tie breaker is configured (spec 30 §4.5).
  *
- * <p>Lowest and highest are by the order of signed numbers, other than anywhere else: so the original compares here, and in a ring of
- * both kinds all must mean the same node. Ids from 2147483648 up, as made of addresses from 128.0.0.0 up, come before all others.
+ * <p>Unlike everywhere else, lowest and highest compare node ids as signed numbers. corosync does that here, and all
+ * nodes of a mixed ring must choose the same node. Ids from 2147483648 up, which are generated from addresses from
+ * 128.0.0.0 up, therefore sort before all others.
  */
 final class TieDecision {
     private static final int NO_NODE = -1;
@@ -18,7 +19,7 @@ final class TieDecision {
     private final Electorate electorate;
     private final Cmap cmap;
     private final VoteLog log;
-    /** Of the last quorate partition, frozen while not quorate. */
+    /** The lowest node id of the last quorate partition. It does not change while the node is not quorate. */
     private int lowestNodeId = NO_NODE;
 
     private int highestNodeId = NO_NODE;
@@ -31,7 +32,7 @@ final class TieDecision {
         this.log = log;
     }
 
-    /** The partition as it is now has quorum. */
+    /** Records the lowest and highest node ids of the current partition, which has quorum. */
     void rememberNodeIds() {
         int us = electorate.us.nodeId;
         int lowest = us;
@@ -51,15 +52,16 @@ final class TieDecision {
         log.debug("highest node id: %s us: %s", VoteLog.unsigned(highest), VoteLog.unsigned(us));
     }
 
-    /** Whether there is a tie breaker, and the node that decided last is here. */
+    /** Returns whether a tie breaker is configured and the lowest node of the last quorate partition is a member. */
     boolean lowestIsHere() {
         return settings.tieBreaker.isOn() && isMember(lowestNodeId);
     }
 
     /**
-     * This half of a partition with these members, all of which were together with {@code previous} before. The members must agree:
-     * to one that was away longer, a node may be the tie breaker that no longer was it in a later quorate partition, whose other
-     * half goes by another node. The original lets each decide for itself, and both halves are quorate then.
+     * Returns whether the half with these members wins the tie; {@code previous} is the membership before the split.
+     * All members must agree. A node that was absent for longer may remember a tie breaker that a later quorate
+     * partition has replaced, so the other half goes by a different node. corosync lets each node decide for itself,
+     * and both halves are then quorate.
      */
     boolean isWonBy(int[] members, int[] previous) {
         return switch (settings.tieBreaker.kind()) {
@@ -70,13 +72,13 @@ final class TieDecision {
         };
     }
 
-    /** A new ring begins to synchronise: its members are told whether this node objects. */
+    /** Sets the flag that shows the members of a new ring whether this node objects to the tie breaker. */
     void syncInit(int[] members) {
         objector = NO_NODE;
         electorate.us.set(NodeFlag.TIE_BREAKER_ELSEWHERE, isElsewhere(members));
     }
 
-    /** Whether the node whose presence would decide is not in the ring, as far as this node remembers. */
+    /** Returns whether the tie breaker node, as this node remembers it, is missing from the ring. */
     private boolean isElsewhere(int[] members) {
         return switch (settings.tieBreaker.kind()) {
             case NONE, LIST -> false;
@@ -85,13 +87,17 @@ final class TieDecision {
         };
     }
 
-    /** Once a ring: an operator has to know why a half is without quorum that would have it with the original. */
+    /**
+     * Logs an objection once per ring. An operator has to know why a half lacks the quorum that it would have with
+     * corosync.
+     */
     private void tellOfObjection(int nodeId) {
         if (nodeId != objector) {
             objector = nodeId;
             log.log(
                     Level.NOTICE,
-                    "auto_tie_breaker does not apply: node %s was in a later quorate partition, or has restarted and cannot know",
+                    "auto_tie_breaker does not apply: node %s was in a later quorate partition, or has restarted and"
+                            + " does not know the last one",
                     VoteLog.unsigned(nodeId));
         }
     }
@@ -115,7 +121,10 @@ final class TieDecision {
         return nodeId != NO_NODE && electorate.isMember(nodeId);
     }
 
-    /** The first node of the list that is here decides, unless an earlier one was with us before and is elsewhere now. */
+    /**
+     * Returns whether this half wins by the list. It does if it has a listed node, unless a node earlier in the list
+     * was in the previous partition and is missing now.
+     */
     private boolean isWonByList(int[] members, int[] previous) {
         for (int nodeId : settings.tieBreaker.list()) {
             if (NodeLists.contains(members, nodeId)) {

@@ -1,19 +1,19 @@
 package org.quorate.services.votequorum;
 
 /**
- * The outcome of one count (spec 30 §4.5 {@code calc}).
+ * The result of one vote count (spec 30 §4.5 {@code calc}).
  *
- * @param totalVotes present, the device's included if it votes for this node
- * @param quorum votes needed. The original keeps it in eight bits, so that beyond 255 it wraps to a small number and everybody
- *     is quorate; here it is exact
+ * @param totalVotes the votes present, including the device's if it votes for this node
+ * @param quorum the votes needed. corosync keeps this in eight bits, so beyond 255 it wraps to a small number and every
+ *     partition is quorate; here it is exact
  */
 record VoteCount(int totalVotes, int quorum) {
     /**
-     * Counts.
+     * Counts the votes.
      *
      * @param allowDecrease whether the quorum may fall below the current one
-     * @param maxExpected expected votes to count with, 0 for the highest a member expects
-     * @param evBarrier below which allow_downscale does not go
+     * @param maxExpected the expected votes to use, or 0 for the highest that any member expects
+     * @param evBarrier the lower bound for allow_downscale
      */
     static VoteCount of(
             Electorate electorate,

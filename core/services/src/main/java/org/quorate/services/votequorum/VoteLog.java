@@ -5,7 +5,7 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 
-/** The service's log lines that more than one of its parts writes. */
+/** Writes the votequorum log lines that several classes share. */
 final class VoteLog {
     private final Log log;
 
@@ -64,7 +64,7 @@ final class VoteLog {
         return (flags & flag) != 0 ? "Yes" : "No";
     }
 
-    /** A node id as lines show it. */
+    /** Formats a node id for the log. */
     static String unsigned(int nodeId) {
         return Integer.toUnsignedString(nodeId);
     }

@@ -3,7 +3,7 @@ package org.quorate.services.votequorum;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceId;
 
-/** What this node says of its votes and its quorum device (spec 30 §4.2). */
+/** Sends this node's messages about its votes and its quorum device (spec 30 §4.2). */
 final class VoteSender {
     private final Electorate electorate;
     private final ServiceChannel channel;

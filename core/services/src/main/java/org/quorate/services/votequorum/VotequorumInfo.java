@@ -1,15 +1,15 @@
 package org.quorate.services.votequorum;
 
 /**
- * What {@code getinfo} answers about a node (spec 30 §4.2, §4.10).
+ * The answer of {@code getinfo} about a node (spec 30 §4.2, §4.10).
  *
- * @param expectedVotes of the asked node
- * @param highestExpected of any member
- * @param totalVotes of the members, with the device's if it votes for the asked node
- * @param quorum votes needed by this node's count
- * @param flags client flags: the six settings of this node, the device bits of the asked node
- * @param qdeviceVotes votes of the device, given or not
- * @param qdeviceName empty if none is known
+ * @param expectedVotes the expected votes of the queried node
+ * @param highestExpected the highest expected votes of any member
+ * @param totalVotes the members' votes, including the device's if it votes for the queried node
+ * @param quorum the votes needed, by this node's count
+ * @param flags the client flags: the six settings of this node and the device bits of the queried node
+ * @param qdeviceVotes the votes of the device, whether or not it casts them
+ * @param qdeviceName empty if no device is known
  */
 public record VotequorumInfo(
         int nodeId,
@@ -33,7 +33,7 @@ public record VotequorumInfo(
     public static final int QDEVICE_CAST_VOTE = 256;
     public static final int QDEVICE_MASTER_WINS = 512;
 
-    /** Whether a flag bit is set. */
+    /** Returns whether a flag bit is set. */
     public boolean has(int flag) {
         return (flags & flag) != 0;
     }

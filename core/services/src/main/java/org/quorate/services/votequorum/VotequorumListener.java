@@ -2,12 +2,19 @@ package org.quorate.services.votequorum;
 
 import org.quorate.base.RingId;
 
-/** What a tracking client of votequorum is told (spec 30 §5). Must not call back into the service from within. */
+/**
+ * Receives the notifications for a tracking client of votequorum (spec 30 §5). It must not call into the service from
+ * within a callback.
+ */
 public interface VotequorumListener {
-    /** After each synchronisation and whenever quorum or the registration of the device changes. */
+    /**
+     * Reports the quorum state after each synchronisation, and whenever quorum or the device's registration changes.
+     */
     void onQuorum(long context, QuorumState state);
 
-    /** During each synchronisation, before the quorum notification. The array is the listener's. */
+    /**
+     * Reports the members during each synchronisation, before the quorum notification. The listener may keep the array.
+     */
     void onNodeList(long context, RingId ringId, int[] members);
 
     void onExpectedVotes(long context, int expectedVotes);

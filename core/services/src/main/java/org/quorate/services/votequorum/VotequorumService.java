@@ -26,14 +26,14 @@ import org.quorate.services.framework.TrackFlags;
 import org.quorate.services.quorum.QuorumDecision;
 
 /**
- * Counts the votes of the members and decides whether this partition is quorate (spec 30 §4). The one place where a mistake lets
- * two partitions act at once: the methods follow the spec's tables step by step.
+ * Counts the members' votes and decides whether this partition is quorate (spec 30 §4). A mistake here causes split
+ * brain, so the methods follow the spec's tables step by step.
  */
 public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private static final long NANOS_PER_MS = 1_000_000;
     private static final String RELOADING = "config.totemconfig_reload_in_progress";
     private static final String CANCEL_WAIT_FOR_ALL = "quorum.cancel_wait_for_all";
-    /** Read at start only, so clients may not write them any more (§4.4). */
+    /** The keys that are read only at startup, and that clients therefore may not write afterwards (§4.4). */
     private static final List<String> START_ONLY = List.of(
             "quorum.allow_downscale",
             "quorum.wait_for_all",
@@ -63,17 +63,19 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private final Timer lastManStandingTimer;
 
     private RingId ringId = RingId.NONE;
-    /** The partition that clients were last told of. While a ring is synchronised it is an earlier one. */
+    /** The partition that was last reported to clients. During a synchronisation it is that of an earlier ring. */
     private int[] announcedMembers = {};
 
     private RingId announcedRingId = RingId.NONE;
     private boolean inSync;
-    /** This round's information has been sent. */
+    /** Whether this round's node information has been sent. */
     private boolean syncSent;
 
     /**
-     * @param allowUnsafe accept configurations that can make two partitions quorate at once, as the original does
-     * @param decision told of every decision
+     * Creates the service without starting it.
+     *
+     * @param allowUnsafe whether to accept, as corosync does, configurations that allow split brain
+     * @param decision receives every quorum decision
      */
     public VotequorumService(
             int localNodeId,
@@ -109,8 +111,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     /**
-     * A part of the node that shows votes: called each time they were counted and quorum was decided, also when neither changed.
-     * Must not call back.
+     * Adds a part of the node that displays votes. It is called each time the votes are counted and quorum is decided,
+     * even if neither has changed. It must not call into the service.
      */
     public void addCountListener(Runnable listener) {
         tally.addCountListener(listener);
@@ -120,7 +122,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     // -------------------------------------------------------------------------------------
 
     /**
-     * Reads the configuration and counts the own votes.
+     * Reads the configuration and counts this node's own votes.
      *
      * @return why the service cannot start, or {@code null}
      */
@@ -154,7 +156,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    /** Steps 15 to 17 of §4.4. */
+    /** Applies the votes from the configuration (§4.4, steps 15 to 17). */
     private void take(QuorumConfiguration.Reading reading, boolean runtime) {
         Voter us = electorate.us;
         us.votes = reading.ownVotes();
@@ -174,7 +176,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    /** A deleted key stays in force until something else changes, as with the original. */
+    /** Handles a change to a quorum key. As in corosync, a deleted key stays in effect until something else changes. */
     private void onQuorumKey(Cmap.Event event, String key, @Nullable CmapValue value) {
         if (event == Cmap.Event.DELETED) {
             return;
@@ -200,7 +202,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    /** The configuration changed while running (end of §4.10): every node does this by itself. */
+    /** Rereads the configuration after a change at run time (end of §4.10). Every node does this on its own. */
     private void reread() {
         Voter us = electorate.us;
         int oldVotes = us.votes;
@@ -230,7 +232,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    /** Votes can change without a change of the verdict, and the lease depends on them. */
+    /** Updates the lease, which depends on the votes. They can change without a change in the quorum decision. */
     private void onCounted() {
         if (!inSync && !lease.hasExpired()) {
             lease.cover(tally.members(), tally.isQuorate());
@@ -246,12 +248,12 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    /** The invariants of the votes that are cheap. */
+    /** Checks the cheap invariants of the votes. */
     public void check() {
         tally.check();
     }
 
-    /** The others. */
+    /** Checks the remaining invariants. */
     public void audit() {
         tally.audit();
     }
@@ -264,7 +266,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         switch (function) {
             case NodeInfo.FUNCTION -> {
                 NodeInfo info = NodeInfo.decode(order, buffer, offset, length);
-                // A node speaks only of itself and of the device: anything else would let one member vote for others.
+                // A node may report only on itself and on the device. Anything else would let one member vote for
+                // others.
                 if (info == null || (info.nodeId() != senderNodeId && info.nodeId() != NodeInfo.DEVICE)) {
                     return false;
                 }
@@ -318,12 +321,12 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         int oldFlags = node.flags;
         NodeState oldState = node.state;
         boolean senderQuorate = (info.flags() & NodeFlag.QUORATE) != 0;
-        // Asked before a leave is counted: if that costs us quorum, the leaver's expectation is not to come back with
-        // it.
+        // This is evaluated before a leave is counted. If the leave costs quorum, the leaving node's expected votes
+        // must not be adopted because of that.
         boolean adopt = !tally.isQuorate() && senderQuorate;
 
-        // Our own flags are truer here than in a message that was under way: a vote of the device may have been
-        // withdrawn since.
+        // This node's own flags are more recent than those in its message, because the device may have withdrawn its
+        // vote since.
         if (node.nodeId != localNodeId) {
             node.flags = info.flags();
         }
@@ -439,7 +442,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         device.syncInit(newRingId);
     }
 
-    /** §4.8.1 */
+    /** Returns whether this membership change starts the last_man_standing window (§4.8.1). */
     private boolean opensLastManStandingWindow(int newMembers, boolean someLeft) {
         int quorum = tally.quorum();
         return (newMembers >= quorum && someLeft) || (newMembers <= quorum && tie.lowestIsHere());
@@ -468,7 +471,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     @Override
     public void syncAbort() {
-        // the next round begins with syncInit, which starts over
+        // The next round begins with syncInit, which starts over.
     }
 
     private void announce() {
@@ -479,18 +482,21 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         trackers.notifyQuorum(quorumState());
     }
 
-    /** This cannot wait for the end of a synchronisation, as other changes do. */
+    /** Reports the loss of quorum at once. Unlike other changes, this cannot wait for the end of a synchronisation. */
     private void announceLeaseExpiry() {
         decision.onQuorum(announcedMembers.clone(), false, announcedRingId);
         trackers.notifyQuorum(quorumState());
     }
 
-    /** The lease on which this node's quorum rests under {@code totem.silence_timeout}. */
+    /** Returns the lease on which this node's quorum depends under {@code totem.silence_timeout}. */
     public QuorumLease lease() {
         return lease;
     }
 
-    /** What a synchronisation waits for under {@code totem.silence_timeout}. It stays in force when this service is unloaded. */
+    /**
+     * Returns the precondition of a synchronisation under {@code totem.silence_timeout}. It stays in effect after this
+     * service is unloaded.
+     */
     public SyncPrecondition leaseWait() {
         return leaseWait;
     }
@@ -502,14 +508,16 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         return tally.isQuorate() && !lease.hasExpired();
     }
 
-    /** The quorum device, registered or not. */
+    /** Returns the quorum device, whether or not it is registered. */
     public QuorumDevice device() {
         return device;
     }
 
     /**
+     * Returns the vote information about a node.
+     *
      * @param nodeId 0 for this node
-     * @return {@code null} for a node never heard of ({@link StatusCode#NOT_EXIST})
+     * @return {@code null} for a node that has never been seen ({@link StatusCode#NOT_EXIST})
      */
     public @Nullable VotequorumInfo getInfo(int nodeId) {
         Voter node = electorate.find(nodeId == 0 ? localNodeId : nodeId);
@@ -546,7 +554,10 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
                 | bit(node.has(NodeFlag.QDEVICE_MASTER_WINS), VotequorumInfo.QDEVICE_MASTER_WINS);
     }
 
-    /** {@link StatusCode#OK}, or {@link StatusCode#INVALID_PARAM} if fewer than the votes present or quorum would be lost. */
+    /**
+     * Sets the expected votes. Returns {@link StatusCode#OK}, or {@link StatusCode#INVALID_PARAM} if they are fewer
+     * than the votes present or quorum would be lost.
+     */
     public StatusCode setExpectedVotes(int expectedVotes) {
         if (expectedVotes < 0) {
             return StatusCode.INVALID_PARAM;
@@ -561,9 +572,12 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     /**
+     * Sets the votes of a node.
+     *
      * @param nodeId 0 for this node
-     * @return {@link StatusCode#OK}, {@link StatusCode#NAME_NOT_FOUND} for an unknown node, {@link StatusCode#INVALID_PARAM} if
-     *     the result is not sane
+     * @return {@link StatusCode#OK}; {@link StatusCode#NAME_NOT_FOUND} for an unknown node;
+     *     {@link StatusCode#INVALID_PARAM} if the votes are negative, or the resulting quorum is below half of the
+     *     total votes or above all of them
      */
     public StatusCode setVotes(int nodeId, int votes) {
         Voter node = electorate.find(nodeId == 0 ? localNodeId : nodeId);
@@ -587,10 +601,10 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     /**
      * Starts tracking (spec 30 §5).
      *
-     * @param flags {@link TrackFlags}; CURRENT or CHANGES give a first notification at once
-     * @param context handed back with every notification
-     * @return {@link StatusCode#OK}, or {@link StatusCode#EXIST} if the listener tracks already (it got the first notification
-     *     all the same)
+     * @param flags see {@link TrackFlags}; CURRENT and CHANGES cause an immediate first notification
+     * @param context passed back with every notification
+     * @return {@link StatusCode#OK}, or {@link StatusCode#EXIST} if the listener is already tracking, in which case it
+     *     still gets the first notification
      */
     public StatusCode trackStart(VotequorumListener listener, long context, int flags) {
         if (TrackFlags.wantsCurrent(flags)) {
@@ -600,13 +614,13 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         return TrackFlags.wantsChanges(flags) ? trackers.add(listener, context) : StatusCode.OK;
     }
 
-    /** {@link StatusCode#OK} or {@link StatusCode#NOT_EXIST}. */
+    /** Stops tracking. Returns {@link StatusCode#OK} or {@link StatusCode#NOT_EXIST}. */
     public StatusCode trackStop(VotequorumListener listener) {
         return trackers.remove(listener);
     }
 
-    // --- small things
-    // ---------------------------------------------------------------------------------------------------
+    // --- helpers
+    // --------------------------------------------------------------------------------------------------------
 
     private QuorumState quorumState() {
         List<QuorumState.Node> nodes = new ArrayList<>();

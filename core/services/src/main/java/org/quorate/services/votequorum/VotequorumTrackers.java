@@ -8,7 +8,7 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 
-/** The clients that track votequorum, the newest first as they are told. */
+/** Holds and notifies the clients that track votequorum, newest first. */
 final class VotequorumTrackers {
     private record Tracker(VotequorumListener listener, long context) {}
 
@@ -19,7 +19,7 @@ final class VotequorumTrackers {
         this.log = log;
     }
 
-    // A listener is a client: the same object, however it defines equality.
+    // A listener stands for one client, so it is compared by identity, however it defines equality.
     @SuppressWarnings("ReferenceEquality")
     StatusCode add(VotequorumListener listener, long context) {
         for (Tracker tracker : trackers) {
@@ -31,7 +31,7 @@ final class VotequorumTrackers {
         return StatusCode.OK;
     }
 
-    // as above
+    // Listeners are compared by identity, as in add.
     @SuppressWarnings("ReferenceEquality")
     StatusCode remove(VotequorumListener listener) {
         return trackers.removeIf(tracker -> tracker.listener == listener) ? StatusCode.OK : StatusCode.NOT_EXIST;

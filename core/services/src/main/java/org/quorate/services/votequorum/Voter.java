@@ -1,6 +1,6 @@
 package org.quorate.services.votequorum;
 
-/** What this node knows of one node's votes. */
+/** Holds the votes and state of one node, as this node knows them. */
 final class Voter {
     final int nodeId;
     NodeState state = NodeState.DEAD;

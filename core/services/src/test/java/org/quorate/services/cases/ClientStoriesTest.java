@@ -16,7 +16,10 @@ import org.quorate.services.framework.TrackFlags;
 import org.quorate.services.virtual.ConfigurationLines;
 import org.quorate.services.virtual.VirtualCluster;
 
-/** The stories of {@code cpg-events.txt} and {@code client-events.txt}, step by step, with the process numbers recorded there. */
+/**
+ * Replays the scenarios of {@code cpg-events.txt} and {@code client-events.txt} step by step, with the pids recorded
+ * there.
+ */
 class ClientStoriesTest {
     private static final GroupName G = GroupName.of("G");
 
@@ -101,7 +104,8 @@ class ClientStoriesTest {
         String merged = "confchg G members 1:4889 2:4912 2:5336 3:4939 left joined ";
         expect("a", merged + "3:4939/4", "totem [1, 2, 3]");
         expect("b2", merged + "3:4939/4", "totem [1, 2, 3]");
-        // The last join list comes first, in it the last process; which node's was last is up to the token.
+        // The last join list comes first, and within it the last process. Which node's list was last depends on the
+        // token.
         expect("c", merged + "1:4889/4 2:5336/4 2:4912/4", "totem [1, 2, 3]");
         expect("d", "totem [1, 2, 3]");
         client("b").take();

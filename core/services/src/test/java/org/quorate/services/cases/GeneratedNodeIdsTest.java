@@ -14,7 +14,10 @@ import org.quorate.services.virtual.VirtualCluster;
 import org.quorate.services.votequorum.QuorumState;
 import org.quorate.services.votequorum.VotequorumListener;
 
-/** Node ids on both sides of 2147483648, as corosync makes them of addresses; what is expected is what corosync 3.1.7 does. */
+/**
+ * Tests node ids on both sides of 2147483648, such as corosync generates from addresses. The expected results are those
+ * of corosync 3.1.7.
+ */
 class GeneratedNodeIdsTest {
     private static final int A = 5;
     private static final int B = 7;
@@ -71,7 +74,7 @@ class GeneratedNodeIdsTest {
                         new VotequorumListener() {
                             @Override
                             public void onNodeList(long context, RingId ringId, int[] members) {
-                                // in the ring's order
+                                // The members are in the ring's order.
                             }
 
                             @Override
@@ -81,7 +84,7 @@ class GeneratedNodeIdsTest {
 
                             @Override
                             public void onExpectedVotes(long context, int expectedVotes) {
-                                // not asked for
+                                // The test does not use this notification.
                             }
                         },
                         0,

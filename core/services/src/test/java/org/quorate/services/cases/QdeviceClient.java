@@ -9,7 +9,7 @@ import org.quorate.services.votequorum.QuorumDevice;
 import org.quorate.services.votequorum.QuorumState;
 import org.quorate.services.votequorum.VotequorumListener;
 
-/** The client behind the {@code qd} operations of the recorded cases: it polls in the name of a quorum device. */
+/** Performs the {@code qd} operations of the recorded cases, and polls on behalf of a quorum device. */
 final class QdeviceClient implements VotequorumListener {
     private static final long POLL_MS = 700;
 
@@ -88,11 +88,11 @@ final class QdeviceClient implements VotequorumListener {
 
     @Override
     public void onQuorum(long context, QuorumState state) {
-        // the device decides by the node list
+        // The device decides by the node list.
     }
 
     @Override
     public void onExpectedVotes(long context, int expectedVotes) {
-        // nothing to the device
+        // The device ignores this notification.
     }
 }

@@ -12,11 +12,11 @@ import org.quorate.services.quorum.QuorumListener;
 import org.quorate.services.votequorum.QuorumState;
 import org.quorate.services.votequorum.VotequorumListener;
 
-/** A client of cpg, quorum and votequorum that writes down what it is told, one short line an event. */
+/** A client of cpg, quorum and votequorum that records each event as one short line. */
 final class RecordingClient implements CpgListener, QuorumListener, VotequorumListener {
     private final List<String> events = new ArrayList<>();
 
-    /** What has happened since the last call. */
+    /** Returns the events since the last call. */
     List<String> take() {
         List<String> taken = List.copyOf(events);
         events.clear();

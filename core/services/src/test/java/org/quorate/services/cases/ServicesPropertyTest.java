@@ -27,8 +27,8 @@ import org.quorate.totem.Group;
 
 class ServicesPropertyTest {
     /**
-     * Option sets under which two partitions must never both be quorate, whatever happens to the network. With an odd number of votes
-     * {@code auto_tie_breaker} counts only beside {@code wait_for_all}, and is not safe then, see below.
+     * The option sets that must never allow split brain, whatever happens to the network. With an odd number of votes,
+     * {@code auto_tie_breaker} applies only together with {@code wait_for_all}, and is then unsafe; see below.
      */
     private static final List<List<String>> SAFE = List.of(
             List.of(),
@@ -38,8 +38,9 @@ class ServicesPropertyTest {
             List.of("expected_votes_tracking: 1"));
 
     /**
-     * The original's rule (spec 30 §4.5), kept for rings of both: half of the votes, rounded down, is a tie, and who is missing may
-     * be on the other side, with the majority. So is a list of tie breakers at any size, whose halves go by different rings.
+     * corosync's rule (spec 30 §4.5) is kept for mixed rings: half of the votes, rounded down, is a tie, although the
+     * missing nodes may form a majority on the other side. A list of tie breakers is unsafe at any size, because the
+     * two halves go by different previous rings.
      */
     @ParameterizedTest
     @CsvSource({"lowest, 3, 1 2/3, 1/2 3", "2 1, 4, 1 3 4/2, 1 3/2 4"})

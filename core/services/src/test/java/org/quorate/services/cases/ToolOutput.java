@@ -14,13 +14,13 @@ import org.quorate.services.votequorum.VotequorumInfo;
 /** What the command line tools would print and return on a virtual node. */
 record ToolOutput(int exitStatus, String text) {
     private static final ToolOutput SILENT = new ToolOutput(0, "");
-    /** Options with a number, and what is said about another value. */
+    /** The options that take a number, with the error message for an invalid value. */
     private static final Map<String, String> VALUED = Map.of(
             "-e", "New expected votes value was not valid, try a positive number",
             "-v", "New votes value was not valid, try a positive number or zero",
             "-n", "The nodeid was not valid, try a positive number");
 
-    /** corosync-quorumtool: of several actions the last one named is done. */
+    /** Emulates corosync-quorumtool. If several actions are given, the last one is performed. */
     static ToolOutput quorumtool(VirtualNode node, String arguments) {
         String action = "-s";
         int nodeId = 0;
@@ -40,7 +40,7 @@ record ToolOutput(int exitStatus, String text) {
                     number = Integer.parseInt(value);
                 }
                 case "-s", "-i" -> {
-                    // the status of a virtual node is shown by addresses anyway
+                    // The status of a virtual node shows addresses anyway.
                 }
                 default -> throw new IllegalArgumentException("option " + option + " of corosync-quorumtool");
             }
@@ -65,7 +65,7 @@ record ToolOutput(int exitStatus, String text) {
         return status == StatusCode.OK ? SILENT : new ToolOutput(1, failure + status.csName() + '\n');
     }
 
-    /** corosync-cmapctl with -s or -g. */
+    /** Emulates corosync-cmapctl with -s or -g. */
     static ToolOutput cmapctl(VirtualNode node, String arguments) {
         String[] words = arguments.strip().split(" +", 4);
         if (words.length != (words[0].equals("-s") ? 4 : 2) || !words[0].matches("-[gs]")) {
@@ -93,7 +93,7 @@ record ToolOutput(int exitStatus, String text) {
         throw new IllegalArgumentException("unknown type " + type);
     }
 
-    /** corosync-quorumtool -s -i. */
+    /** Emulates corosync-quorumtool -s -i. */
     static QuorumtoolReport status(VirtualNode node) {
         var services = node.services();
         List<QuorumtoolReport.Row> rows = new ArrayList<>();

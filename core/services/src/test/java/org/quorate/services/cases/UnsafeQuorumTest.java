@@ -12,7 +12,10 @@ import org.quorate.services.StartResult;
 import org.quorate.services.virtual.ConfigurationLines;
 import org.quorate.services.virtual.VirtualCluster;
 
-/** Configurations that can make two partitions quorate are refused, unless that is asked for (docs/operating/differences.md 1). */
+/**
+ * Checks that configurations that allow split brain are refused, unless they are explicitly allowed
+ * (docs/operating/differences.md 1).
+ */
 class UnsafeQuorumTest {
     private static StartResult start(boolean allowUnsafe, List<Integer> nodes, List<String> quorum) {
         VirtualCluster cluster = new VirtualCluster();

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * The format of {@code vectors/services/votequorum-cases.json}, checked before anything is replayed: whoever writes such a file by
- * hand is told which field of which event is wrong.
+ * Validates the format of {@code vectors/services/votequorum-cases.json} before anything is replayed, so that the
+ * author of such a file learns which field of which event is wrong.
  */
 final class VotequorumCaseFile {
     private static final int MAX_NODES = 32;
 
-    /** The file is not of this format; the message says where and how. */
+    /** Signals that the file has the wrong format. The message says where and how. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -26,7 +26,7 @@ final class VotequorumCaseFile {
         }
     }
 
-    /** What a field must hold. */
+    /** The type of value that a field must have. */
     private enum Form {
         INTEGER("an integer"),
         SECONDS("a number of seconds, 0 to 600"),
@@ -83,7 +83,7 @@ final class VotequorumCaseFile {
 
     private VotequorumCaseFile() {}
 
-    /** The cases of a file's content, every field there and of its form. */
+    /** Parses the cases in a file's content, and checks that every field is present and has the right type. */
     static List<JsonNode> read(String json) throws Malformed {
         List<JsonNode> cases = new ArrayList<>();
         for (JsonNode testCase : caseList(json)) {

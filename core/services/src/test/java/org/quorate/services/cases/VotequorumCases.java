@@ -28,7 +28,7 @@ import org.quorate.services.virtual.VirtualNode;
  * with 0 if all match, 1 if one differs, 64 if the file cannot be read and 65 if it is not of the format.
  */
 public final class VotequorumCases {
-    /** The original cannot write its tracking file and says so; we can. */
+    /** corosync logs this line because it cannot write its tracking file. Quorate can write it. */
     private static final String TRACKING_DEFECT = "Unable to update ev_tracking_barrier on disk data!!!";
 
     private static final Pattern TRACKING_WRITE =
@@ -36,7 +36,7 @@ public final class VotequorumCases {
     private static final List<String> TRACKING_COMMANDS = List.of("cmd", "command", "args", "sh");
     private static final List<String> START_LEVELS = List.of("notice", "warning", "error", "crit");
     private static final List<String> START_SUBSYSTEMS = List.of("MAIN", "SERV", "QUORUM", "VOTEQ");
-    /** After a change has settled, so that timers of a second, as the cases use, are over. */
+    /** The time to wait after a change has settled, so that the one-second timers that the cases use have expired. */
     private static final long SETTLED_MS = 2000;
 
     private static final long CALL_MS = 50;
@@ -52,7 +52,7 @@ public final class VotequorumCases {
     private List<String> quorum;
     private Map<Integer, Integer> votes;
 
-    /** How one case ended; no differences means it matched. */
+    /** The result of one case. It matched if there are no differences. */
     public record Outcome(String id, List<String> differences) {}
 
     private VotequorumCases(JsonNode testCase) {
@@ -71,7 +71,11 @@ public final class VotequorumCases {
                 .toList();
     }
 
-    /** @param arguments one JSON file */
+    /**
+     * Replays the cases of a file and prints the results.
+     *
+     * @param arguments one JSON file
+     */
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
@@ -109,7 +113,7 @@ public final class VotequorumCases {
             try {
                 execute(event);
             } catch (RuntimeException e) {
-                // Such as a call on a node that does not run: the rest of the case may still say something.
+                // An example is a call on a node that is not running. The rest of the case may still be informative.
                 differences.add("cannot be replayed: " + e.getMessage());
             }
             for (int i = before; i < differences.size(); i++) {
@@ -191,7 +195,10 @@ public final class VotequorumCases {
         }
     }
 
-    /** Calls were made by hand after a start had settled, but not after a partition: there the old ring still stood. */
+    /**
+     * Lets the cluster settle after a start. The recorded calls were made after a start had settled, but right after a
+     * partition, while the old ring was still in place.
+     */
     private void settleFirst() {
         if (cluster.running().stream()
                 .anyMatch(node -> node.readyCount() < 2 && node.ringId().rep() != 0)) {
@@ -232,8 +239,8 @@ public final class VotequorumCases {
     }
 
     /**
-     * The only shell commands of the recordings write or show {@code ev_tracking}. What one shows is not compared: the original
-     * leaves the file as it is, we keep it.
+     * Emulates the recordings' only shell commands, which write or show {@code ev_tracking}. Their output is not
+     * compared, because corosync leaves the file unchanged while Quorate updates it.
      */
     private void changeTrackingFile(JsonNode event) {
         String command = TRACKING_COMMANDS.stream()
@@ -252,7 +259,7 @@ public final class VotequorumCases {
         }
     }
 
-    /** Four bytes as printf writes them, like {@code \005\0\0\0} or {@code \x05\x00\x00\x00}. */
+    /** Parses four bytes in printf notation, such as {@code \005\0\0\0} or {@code \x05\x00\x00\x00}. */
     private static int little32(String escapes) {
         Matcher matcher =
                 Pattern.compile("\\\\(?:x([0-9a-fA-F]{1,2})|([0-7]{1,3}))").matcher(escapes);
@@ -319,12 +326,12 @@ public final class VotequorumCases {
         });
     }
 
-    /** A part of the status without its title. */
+    /** Returns one block of the status, without its title. */
     private static String block(QuorumtoolReport report, int number) {
         return report.text().stripTrailing().split("\n\n")[number].replaceFirst(".*\n-+\n", "");
     }
 
-    /** Names only the lines that differ. */
+    /** Compares two texts, and reports only the lines that differ. */
     private void compare(String what, String expected, String actual) {
         if (expected.equals(actual)) {
             return;
@@ -343,7 +350,7 @@ public final class VotequorumCases {
         }
     }
 
-    /** The lines inside one top-level section of a configuration file. */
+    /** Returns the lines inside one top-level section of a configuration file. */
     private static List<String> section(String file, String name) {
         List<String> lines = new ArrayList<>();
         int depth = 0;

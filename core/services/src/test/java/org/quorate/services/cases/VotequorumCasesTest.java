@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The recorded votequorum cases, and how a file of other cases is answered. */
+/** Replays the recorded votequorum cases, and tests how other case files are handled. */
 class VotequorumCasesTest {
     private static final String RECORDED = "/vectors/services/votequorum-cases.json";
-    /** More of the same, recorded from the same program. */
+    /** Further cases, recorded from the same program. */
     private static final String RECORDED_MORE = "/votequorum-more-cases.json";
 
     @TempDir

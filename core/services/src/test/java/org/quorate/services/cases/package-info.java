@@ -1,4 +1,4 @@
-/** Recorded behaviour of the original replayed against the services. */
+/** Replays recorded behaviour of corosync against the services. */
 @NullMarked
 package org.quorate.services.cases;
 

@@ -65,7 +65,7 @@ class CryptoChangeTest {
         assertThat(change.isToActivate()).isTrue();
     }
 
-    /** One that refused the reload sends nothing: the debt of one change must not stop the next. */
+    /** A node that refused the reload sends nothing. Its missing messages for one change must not block the next. */
     @Test
     void nothingIsOwedOnceAChangeIsDone() {
         change.begin();

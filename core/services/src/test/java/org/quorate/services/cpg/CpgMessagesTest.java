@@ -103,7 +103,7 @@ class CpgMessagesTest {
         byte[] kept = golden.only(
                 0, 4, 8, 12, 16, 20, 24, GROUP_END, 152, 156, 160, 164, 168, 172, 176, 180, 184, 188, 192, 200);
         assertThat(header).isEqualTo(Arrays.copyOf(kept, header.length));
-        // cut short, it is refused
+        // A truncated message is refused.
         assertThat(view.wrap(GroupMessage.FRAGMENT_FUNCTION, Endian.LITTLE, golden.bytes(), 0, 512))
                 .isFalse();
     }

@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.RingId;
 
 /**
- * A process that ends between the join list of its node and the end of the synchronisation is brought back to life by the list: it
- * stayed in its group for ever on all nodes but its own (found by seed 72002513 of the long random runs).
+ * Covers a process that exits between its node's join list and the end of the synchronisation. The list used to
+ * resurrect it, so that it stayed in its group forever on all nodes but its own (found by seed 72002513 of the long
+ * random runs).
  */
 class EndInSynchronizationTest {
     private static final GroupName G = GroupName.of("G");
@@ -108,7 +109,9 @@ class EndInSynchronizationTest {
         assertThat(pids()).containsExactly(1004);
     }
 
-    /** Those of the original in the ring have brought it back: they hear of its end once more, behind all lists. */
+    /**
+     * The corosync nodes in the ring have resurrected the process, so its exit is announced again after all join lists.
+     */
     @Test
     void itsNodeTellsOfItsEndOnceMore() {
         CpgConnection client = cpg.connect(new SilentListener());

@@ -10,8 +10,9 @@ import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 
 /**
- * Join lists that come in another round than they were made for: a list that waits in a node's queue while the ring changes goes out
- * in the next ring (found by seed 20000148 of the long random runs: a member that was not there stayed in its group for ever).
+ * Covers join lists that arrive in a later round than the one they were made for: a list that is queued while the ring
+ * changes is sent in the next ring. A nonexistent member used to stay in its group forever (found by seed 20000148 of
+ * the long random runs).
  */
 class JoinListRoundsTest {
     private static final GroupName G = GroupName.of("G");
@@ -30,8 +31,8 @@ class JoinListRoundsTest {
     void aRoundThatEndedBeforeThisServiceLeavesNothing() {
         cpg.syncInit(LoneCpg.ALONE, NODES_4_5, new RingId(4, 8));
         tellJoinList(4, 1004);
-        // the next ring comes while another service is being synchronised, so this one is not told of the end of the
-        // round
+        // The next ring arrives while another service is being synchronised, so this one is not notified that the round
+        // was aborted.
 
         cpg.syncInit(LoneCpg.ALONE, LoneCpg.ALONE, new RingId(5, 12));
         node.tellDownList(5);
@@ -64,8 +65,8 @@ class JoinListRoundsTest {
     }
 
     /**
-     * Found in simulation by a cluster file system that waited for ever: its node had been in a ring of its own meanwhile, and was not
-     * told that the others had gone and come back.
+     * In simulation, a cluster file system waited forever: its node had been in a single-node ring in between, and was
+     * not notified that the others had left and rejoined.
      */
     @Test
     void whoWasAwayInARingThatDidNotSynchronizeHasLeftAndJoined() {

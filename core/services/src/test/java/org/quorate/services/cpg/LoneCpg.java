@@ -16,7 +16,7 @@ import org.quorate.services.framework.ServiceCounters;
 import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
 
-/** The service of node 5 with no ring below it: the test says what is delivered, and sees what is sent. */
+/** Runs the cpg service of node 5 without a ring. The test decides what is delivered, and sees what is sent. */
 final class LoneCpg {
     static final int NODE = 5;
     static final int[] ALONE = {NODE};
@@ -61,7 +61,7 @@ final class LoneCpg {
     final CpgService service =
             new CpgService(NODE, nobody, Log.NONE, new ServiceChannel(ring, new ServiceCounters(new Cmap())));
 
-    /** The first round, alone. */
+    /** Runs the first round, with this node as the only member. */
     LoneCpg() {
         service.syncInit(new int[0], ALONE, new RingId(NODE, 4));
         tellDownList(NODE);

@@ -7,8 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.StatusCode;
 
 /**
- * While a ring synchronises, what waited in a node's queue comes after what is sent during it. A client that joined before and ended
- * during it leaves before it joins (found by seed 60000651 of the long random runs: it stayed in its group for ever).
+ * Messages that were queued before a synchronisation are sent after those of the synchronisation. A client that joined
+ * before it and exited during it therefore leaves before it joins. It used to stay in its group forever (found by seed
+ * 60000651 of the long random runs).
  */
 class OvertakenJoinTest {
     private static final GroupName G = GroupName.of("G");

@@ -3,7 +3,7 @@ package org.quorate.services.cpg;
 import java.util.List;
 import org.quorate.base.RingId;
 
-/** A client that is not asked what it heard. */
+/** A cpg listener that ignores all events. */
 class SilentListener implements CpgListener {
     @Override
     public void onMessage(GroupName group, int nodeId, int pid, byte[] buffer, int offset, int length) {}

@@ -68,8 +68,8 @@ class WatchedMachineTest {
                 .startsWith(
                         "warning WD Set watchdog_timeout is out of range (2..120).",
                         "info WD use default value 6 seconds.",
-                        "warning WD Watchdog /dev/watchdog is configured, but this version does not tickle watchdogs:"
-                                + " leave resources.watchdog_device out");
+                        "warning WD Watchdog /dev/watchdog is configured, but this version does not support watchdog"
+                                + " devices: remove resources.watchdog_device");
         assertThat(cmap.get("resources.watchdog_timeout")).isEqualTo(CmapValue.u32(6));
     }
 
@@ -83,13 +83,13 @@ class WatchedMachineTest {
         assertThat(lines)
                 .containsExactly(
                         "warning MON resources.system.memory_used.max is configured, but this version does not measure memory_used:"
-                                + " leave it out",
+                                + " remove the setting",
                         "warning WD Watchdog disabled by configuration",
                         "warning WD resource load_15min missing a recovery key.");
         assertThat(cmap.get("resources.watchdog_timeout")).isEqualTo(CmapValue.u32(10));
     }
 
-    /** As seen at corosync 3.1.7 with {@code corosync-cmapctl}, line by line. */
+    /** The lines are those observed with corosync 3.1.7 and {@code corosync-cmapctl}. */
     @Test
     void aChangedResourceWithoutRecoveryIsRemarkedOnAgain() {
         start();

@@ -29,8 +29,10 @@ public final class ConfigurationLines {
     private ConfigurationLines() {}
 
     /**
-     * @param quorum lines of the quorum section, subsections included
-     * @param votes by node id, 1 where absent
+     * Returns the cmap keys for a configuration.
+     *
+     * @param quorum the lines of the quorum section, including subsections
+     * @param votes the votes by node id; the default is 1
      */
     public static SortedMap<String, CmapValue> keys(
             int localNodeId, List<Integer> nodes, List<String> quorum, Map<Integer, Integer> votes) {

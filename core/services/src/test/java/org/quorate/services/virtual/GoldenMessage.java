@@ -7,10 +7,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-/** One captured message of the original with its decoded fields. */
+/** One message captured from corosync, with its decoded fields. */
 public record GoldenMessage(byte[] bytes, JsonNode decoded, int wholeLength) {
     /**
-     * @param name of the vector, for example {@code "cpg-mcast"}
+     * Loads a captured message.
+     *
+     * @param name the name of the vector, for example {@code "cpg-mcast"}
      */
     public static GoldenMessage load(String name) {
         try {
@@ -38,14 +40,17 @@ public record GoldenMessage(byte[] bytes, JsonNode decoded, int wholeLength) {
         return decoded.path(field).asText();
     }
 
-    /** The message at an odd offset in a larger buffer, as it lies in a packet. */
+    /** Returns the message at an odd offset in a larger buffer, as in a real packet. */
     public byte[] shifted(int offset) {
         byte[] buffer = new byte[offset + bytes.length];
         System.arraycopy(bytes, 0, buffer, offset, bytes.length);
         return buffer;
     }
 
-    /** The captured bytes with everything outside the given ranges (from, to, from, to …) cleared, as far as stored. */
+    /**
+     * Returns the captured bytes, as far as they are stored, with everything outside the given ranges (from, to, from,
+     * to …) cleared.
+     */
     public byte[] only(int... ranges) {
         byte[] kept = new byte[bytes.length];
         for (int i = 0; i < ranges.length; i += 2) {

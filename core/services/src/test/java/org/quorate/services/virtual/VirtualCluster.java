@@ -17,13 +17,14 @@ import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.ConfigurationChange.Kind;
 
 /**
- * Nodes' services on a perfect ring: a token goes round each component, its holder's messages are delivered to all members at
- * once, and a change of the topology becomes a transitional and a regular configuration change after a delay.
+ * Runs the services of several nodes on an ideal ring. A token rotates in each partition, and its holder's messages are
+ * delivered to all members at once. A change of the topology causes a transitional and a regular configuration change
+ * after a delay.
  */
 public final class VirtualCluster {
     private static final long MS = 1_000_000;
     private static final long STEP_NANOS = 10 * MS;
-    /** Token rotations in one step while somebody has something to do. */
+    /** The number of token rotations in one step, while any node has work to do. */
     private static final int ROTATIONS = 24;
 
     private final SortedMap<Integer, VirtualNode> nodes = new TreeMap<>();
@@ -32,7 +33,7 @@ public final class VirtualCluster {
     private final Map<Integer, Long> ringSequences = new HashMap<>();
     private final Map<Integer, SortedMap<String, CmapValue>> configurations = new HashMap<>();
     private final List<Scheduled> scheduled = new ArrayList<>();
-    /** What clients do later; does not keep the cluster from being settled. */
+    /** The scheduled actions of clients. They do not keep the cluster from counting as settled. */
     private final List<Scheduled> clientActions = new ArrayList<>();
 
     private long nowNanos = 1_000_000_000L;
@@ -47,7 +48,10 @@ public final class VirtualCluster {
         return nowNanos;
     }
 
-    /** Whether nodes started from now on take configurations the original takes although they are dangerous; they do. */
+    /**
+     * Sets whether nodes started from now on accept the unsafe configurations that corosync accepts. By default they
+     * do.
+     */
     public void setAllowUnsafe(boolean allowUnsafe) {
         this.allowUnsafe = allowUnsafe;
     }
@@ -56,17 +60,17 @@ public final class VirtualCluster {
         return allowUnsafe;
     }
 
-    /** How long a lost node goes unnoticed. */
+    /** Sets how long a lost node goes unnoticed. */
     public void setFailureDelayMs(long ms) {
         failureDelayNanos = ms * MS;
     }
 
-    /** How long nodes that can reach each other need to find each other. */
+    /** Sets how long nodes that can reach each other take to merge. */
     public void setJoinDelayMs(long ms) {
         joinDelayNanos = ms * MS;
     }
 
-    /** What the node's configuration file says from now on; read at its start and at a reload. */
+    /** Sets the content of the node's configuration file, which is read at its start and at a reload. */
     public void configure(int id, SortedMap<String, CmapValue> configuration) {
         configurations.put(id, VirtualNode.copy(configuration));
     }
@@ -87,7 +91,7 @@ public final class VirtualCluster {
         return nodes.get(id);
     }
 
-    /** A running node. */
+    /** Returns a running node. */
     public VirtualNode node(int id) {
         VirtualNode node = nodes.get(id);
         if (node == null) {
@@ -111,13 +115,16 @@ public final class VirtualCluster {
         return node;
     }
 
-    /** The process is gone without a word. */
+    /** Kills the process, which sends no leave message. */
     public void kill(int id) {
         nodes.remove(id);
         reformAfter(failureDelayNanos);
     }
 
-    /** Killed and started again before anybody noticed: the next configuration has it as left and joined at once. */
+    /**
+     * Kills and restarts a node before the others notice, so that the next configuration lists it as both left and
+     * joined.
+     */
     public VirtualNode restartUnnoticed(int id) {
         nodes.remove(id);
         VirtualNode node = new VirtualNode(this, id, configuration(id));
@@ -126,7 +133,7 @@ public final class VirtualCluster {
         return node;
     }
 
-    /** Orderly stop: services are unloaded one by one with the ring running, then the node leaves. */
+    /** Stops a node cleanly: its services are unloaded one by one while the ring runs, and then it leaves. */
     public void stop(int id) {
         VirtualNode node = node(id);
         while (node.services().stopNext()) {
@@ -137,7 +144,7 @@ public final class VirtualCluster {
         reformAfter(STEP_NANOS);
     }
 
-    /** Only nodes of one group reach each other; nodes in no group are each alone. */
+    /** Partitions the network so that only nodes in the same group reach each other. A node in no group is isolated. */
     public void partition(List<List<Integer>> groups) {
         components.clear();
         int number = 1;
@@ -224,7 +231,7 @@ public final class VirtualCluster {
         return ids.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** Lets time pass. */
+    /** Advances the time. */
     public void advanceMs(long ms) {
         long end = nowNanos + ms * MS;
         while (nowNanos < end) {
@@ -239,7 +246,7 @@ public final class VirtualCluster {
         for (VirtualNode node : List.copyOf(nodes.values())) {
             node.timers.setNow(nowNanos);
             while (nodes.get(node.id()) == node && node.timers.expireNext()) {
-                // each expiry is an input of its own
+                // Each expiry is a separate input.
             }
         }
         for (int i = 0; i < ROTATIONS && somebodyIsBusy(); i++) {
@@ -265,7 +272,7 @@ public final class VirtualCluster {
         return nodes.values().stream().anyMatch(node -> node.tokenRequested || !node.queue.isEmpty());
     }
 
-    /** One rotation of every ring's token. */
+    /** Runs one rotation of every ring's token. */
     private void rotate() {
         for (VirtualNode holder : List.copyOf(nodes.values())) {
             visit(holder);
@@ -293,20 +300,20 @@ public final class VirtualCluster {
     }
 
     private static void deliver(VirtualNode from, VirtualNode to, VirtualNode.Outgoing message) {
-        // An odd offset, because on the ring a service message follows a group header.
+        // The offset is odd, because on the ring a service message follows a group header.
         byte[] buffer = new byte[message.bytes().length + 5];
         System.arraycopy(message.bytes(), 0, buffer, 5, message.bytes().length);
         to.services().onMessage(message.group(), from.id(), Endian.LITTLE, buffer, 5, message.bytes().length);
     }
 
-    /** Whether nothing is going to change the rings and no synchronisation runs. */
+    /** Returns whether no ring change is pending and no synchronisation is in progress. */
     public boolean isSettled() {
         return scheduled.isEmpty()
                 && nodes.values().stream()
                         .noneMatch(node -> node.services().gate().isInSync() || !node.queue.isEmpty());
     }
 
-    /** Lets time pass until rings and synchronisation have come to rest, and a little more. */
+    /** Advances the time until the rings and their synchronisation have settled, and a little further. */
     public void settle() {
         for (int i = 0; i < 6000 && !isSettled(); i++) {
             step();

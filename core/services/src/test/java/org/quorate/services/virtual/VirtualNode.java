@@ -76,12 +76,12 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
         return ringId;
     }
 
-    /** How often a synchronisation was completed. */
+    /** Returns the number of completed synchronisations. */
     public int readyCount() {
         return readyCount;
     }
 
-    /** Lines as in a log file with priorities, for example {@code "notice  [SERV  ] …"}. */
+    /** Returns the lines as in a log file with priorities, for example {@code "notice [SERV ] …"}. */
     public List<String> logLines() {
         List<String> lines = new ArrayList<>();
         for (LogEvent event : log) {
@@ -112,7 +112,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
 
     @Override
     public void synchronizationComplete() {
-        // the virtual ring has one queue
+        // The virtual ring has only one queue.
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
         tokenRequested = true;
     }
 
-    /** Whoever is in this perfect ring has every message at once. */
+    /** In this ideal ring, every member has every message at once. */
     @Override
     public void whenSafe(Runnable action) {
         whenSafe.add(action);
@@ -150,12 +150,12 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
 
     @Override
     public void onServiceLoaded(ServiceId service) {
-        // clients use the services directly
+        // Clients use the services directly.
     }
 
     @Override
     public void onServiceUnloading(ServiceId service) {
-        // as above
+        // Clients use the services directly.
     }
 
     @Override
@@ -165,7 +165,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
 
     @Override
     public void reopenLogFiles() {
-        // there are none
+        // There are no log files.
     }
 
     @Override
@@ -197,12 +197,12 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
 
     @Override
     public void activateCrypto() {
-        // no wire
+        // The virtual ring has no encryption.
     }
 
     @Override
     public void cleanUpCrypto() {
-        // no wire
+        // The virtual ring has no encryption.
     }
 
     // --- log and addresses ---
@@ -219,7 +219,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
             known.add(argument == null ? "null" : argument);
         }
         LogEvent event = new LogEvent(cluster.nowNanos(), subsystem, level, template, known);
-        event.text(); // a template that does not fit its arguments must show at once
+        event.text(); // A template that does not match its arguments must fail at once.
         log.add(event);
     }
 

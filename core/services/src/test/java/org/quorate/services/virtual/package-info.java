@@ -1,4 +1,4 @@
-/** A virtual ring for tests: total order, configuration changes and time without packets. */
+/** Provides a virtual ring for tests, with total order, configuration changes and time, but without packets. */
 @NullMarked
 package org.quorate.services.virtual;
 
