@@ -1,4 +1,7 @@
-/** corosync.conf, the typed cluster configuration with every default derived, and the configuration map (cmap). */
+/**
+ * Reads corosync.conf. Provides the typed cluster configuration, with every default filled in, and the configuration
+ * map (cmap).
+ */
 module org.quorate.config {
     requires transitive org.quorate.base;
     requires static transitive org.jspecify;

@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read, derived and validated corosync.conf as this node uses it. Services read their own keys ({@code quorum.*} …) from the
- * configuration map the same file was stored in.
+ * The validated contents of corosync.conf as this node uses them, with all derived values filled in. Services read
+ * their own keys, such as {@code quorum.*}, from the configuration map in which the same file was stored.
  *
  * @param clusterName {@code totem.cluster_name}, or {@code null}
- * @param localNodeId this node's id, also a member
- * @param members all nodes in file order
- * @param ipDscp class of traffic of all packets, 0..63; 0 for the original's low delay
+ * @param localNodeId the id of this node, which is one of the members
+ * @param members all nodes, in file order
+ * @param ipDscp the DSCP traffic class of all packets, 0..63; 0 selects the low-delay setting that corosync uses
  */
 public record ClusterConfiguration(
         @Nullable String clusterName,
@@ -24,7 +24,7 @@ public record ClusterConfiguration(
         members = List.copyOf(members);
     }
 
-    /** With the usual class of traffic. */
+    /** Creates a configuration with the default traffic class. */
     public ClusterConfiguration(
             @Nullable String clusterName,
             Transport transport,
@@ -35,7 +35,7 @@ public record ClusterConfiguration(
         this(clusterName, transport, localNodeId, members, totem, knet, 0);
     }
 
-    /** The member entry of this node. */
+    /** Returns the member entry of this node. */
     public Member localMember() {
         for (Member member : members) {
             if (member.nodeId() == localNodeId) {

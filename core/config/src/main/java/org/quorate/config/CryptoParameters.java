@@ -1,26 +1,28 @@
 package org.quorate.config;
 
 /**
- * How knet packets are protected (spec 10 §4).
+ * The encryption and authentication settings for knet packets (spec 10 §4).
  *
- * @param model {@code nss} or {@code openssl}: only named in log lines, both put the same bytes on the wire
- * @param key content of the authkey file, 128..4096 bytes; empty when cipher and hash are both none. Never printed.
+ * @param model {@code nss} or {@code openssl}; it only appears in log lines, because both put the same bytes on the
+ *     wire
+ * @param key the content of the authkey file, 128..4096 bytes; empty when cipher and hash are both none. It is never
+ *     printed.
  */
 public record CryptoParameters(String model, Cipher cipher, Hash hash, byte[] key) {
-    /** Clear text. */
+    /** The settings for packets that are neither encrypted nor authenticated. */
     public static final CryptoParameters NONE = new CryptoParameters("nss", Cipher.NONE, Hash.NONE, new byte[0]);
 
     public boolean isEnabled() {
         return hash != Hash.NONE;
     }
 
-    /** Does not contain the key. */
+    /** Returns the model, cipher and hash. The key is left out. */
     @Override
     public String toString() {
         return model + '/' + cipher.keyword() + '/' + hash.keyword();
     }
 
-    /** {@code totem.crypto_cipher}; all in CBC mode with PKCS#7 padding. */
+    /** The values of {@code totem.crypto_cipher}. All ciphers use CBC mode with PKCS#7 padding. */
     public enum Cipher {
         NONE("none", 0),
         AES128("aes128", 16),
@@ -39,13 +41,16 @@ public record CryptoParameters(String model, Cipher cipher, Hash hash, byte[] ke
             return keyword;
         }
 
-        /** Leading bytes of the key file used as the cipher key. */
+        /** Returns how many leading bytes of the key file are used as the cipher key. */
         public int keyBytes() {
             return keyBytes;
         }
     }
 
-    /** {@code totem.crypto_hash}: HMAC over everything before it, keyed with the whole key file. */
+    /**
+     * The values of {@code totem.crypto_hash}. The HMAC covers everything that precedes it and is keyed with the whole
+     * key file.
+     */
     public enum Hash {
         NONE("none", "", 0),
         MD5("md5", "HmacMD5", 16),
@@ -68,12 +73,12 @@ public record CryptoParameters(String model, Cipher cipher, Hash hash, byte[] ke
             return keyword;
         }
 
-        /** Name for {@link javax.crypto.Mac}; empty for {@link #NONE}. */
+        /** Returns the algorithm name for {@link javax.crypto.Mac}, or an empty string for {@link #NONE}. */
         public String algorithm() {
             return algorithm;
         }
 
-        /** Length of the code on the wire. */
+        /** Returns the length of the HMAC on the wire, in bytes. */
         public int bytes() {
             return bytes;
         }

@@ -4,17 +4,20 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.TotemKeys;
 
 /**
- * What a node on knet does about failures before corosync's timeouts would (docs/operating/failures.md).
+ * The settings that let a knet node react to failures before corosync's timeouts would expire
+ * (docs/operating/failures.md).
  *
- * @param fastRecovery whether lost tokens, lost packets and dead links are made up for as soon as they are measured
+ * @param fastRecovery whether the node recovers from lost tokens, lost packets and dead links as soon as it detects
+ *     them
  * @param fastFailover whether the exit of this node's process is announced to the other nodes
  * @param silenceMs {@code totem.silence_timeout} as configured, in ms
- * @param leaseMs how long a quorum lease outlasts the last contact, in ms; 0 if this node grants no leases
- * @param replayedLayout 3 to 6 if the node behaves as the program that wrote recordings of that layout, else 0; only a replay sets it
+ * @param leaseMs how long a quorum lease stays valid after the last contact, in ms; 0 if this node grants no leases
+ * @param replayedLayout 3 to 6 if the node behaves like the release that wrote recordings of that layout, otherwise 0;
+ *     only a replay sets it
  */
 public record FailureDetection(
         boolean fastRecovery, boolean fastFailover, int silenceMs, int leaseMs, int replayedLayout) {
-    /** Nothing: as corosync. */
+    /** The settings that detect failures by timeouts alone, as corosync does. */
     public static final FailureDetection BY_TIMEOUTS = new FailureDetection(false, false, 0, 0, 0);
 
     static FailureDetection of(KeyValues values) {
@@ -29,47 +32,47 @@ public record FailureDetection(
                 0);
     }
 
-    /** The same settings as the program that wrote recordings of layout 3 understood them. */
+    /** Returns these settings as interpreted by the release that wrote recordings of layout 3. */
     public FailureDetection ofLayout3() {
         return new FailureDetection(fastRecovery, fastFailover, silenceMs, 0, 3);
     }
 
-    /** The same settings as the program that wrote recordings of layout 4, 5 or 6 understood them. */
+    /** Returns these settings as interpreted by the release that wrote recordings of layout 4, 5 or 6. */
     public FailureDetection ofLayout(int layout) {
         return new FailureDetection(fastRecovery, fastFailover, silenceMs, leaseMs, layout);
     }
 
-    /** Whether the node behaves as the program that wrote recordings of layout 3. */
+    /** Returns whether the node behaves like the release that wrote recordings of layout 3. */
     public boolean isOfLayout3() {
         return replayedLayout == 3;
     }
 
-    /** Whether the node behaves as the program that wrote recordings of layout 4. */
+    /** Returns whether the node behaves like the release that wrote recordings of layout 4. */
     public boolean isOfLayout4() {
         return replayedLayout == 4;
     }
 
-    /** Whether the node behaves as the program that wrote recordings of layout 5. */
+    /** Returns whether the node behaves like the release that wrote recordings of layout 5. */
     public boolean isOfLayout5() {
         return replayedLayout == 5;
     }
 
-    /** Whether the node behaves as the program that wrote recordings of layout 3 or 4. */
+    /** Returns whether the node behaves like a release that wrote recordings of layout 3 or 4. */
     public boolean isBeforeLayout5() {
         return isOfLayout3() || isOfLayout4();
     }
 
-    /** Whether the node behaves as the program that wrote recordings of layout 3, 4 or 5. */
+    /** Returns whether the node behaves like a release that wrote recordings of layout 3, 4 or 5. */
     public boolean isBeforeLayout6() {
         return isBeforeLayout5() || isOfLayout5();
     }
 
-    /** Whether the node behaves as the program that wrote recordings of any earlier layout from 3 on. */
+    /** Returns whether the node behaves like a release that wrote recordings of any earlier layout, starting with 3. */
     public boolean isOfEarlierLayout() {
         return replayedLayout != 0;
     }
 
-    /** Whether ICMP "port unreachable" evicts a node. It never does outside of a replay. */
+    /** Returns whether an ICMP "port unreachable" error evicts a node. That only ever happens in a replay. */
     public boolean evictsOnIcmp() {
         return isOfLayout3() && fastFailover;
     }

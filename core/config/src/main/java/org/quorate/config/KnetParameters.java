@@ -5,13 +5,13 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.TotemKeys;
 
 /**
- * What knet is built from (spec 10 §12).
+ * The settings of the knet layer (spec 10 §12).
  *
- * @param links configured links, ascending by number
- * @param pmtudIntervalS seconds between discoveries of one link
- * @param mtu {@code knet_mtu}: 0 discovers, else the fixed on-wire packet size in bytes
+ * @param links the configured links, in ascending order of their numbers
+ * @param pmtudIntervalS the interval between path MTU discoveries on one link, in seconds
+ * @param mtu {@code knet_mtu}: the fixed on-wire packet size in bytes, or 0 to discover it
  * @param compressionModel {@code none}, {@code zlib}, {@code lz4}, …
- * @param compressionThreshold bytes, 0 for knet's default of 100
+ * @param compressionThreshold the threshold in bytes, or 0 for knet's default of 100
  * @param blockUnlistedIps whether access lists are enforced
  */
 public record KnetParameters(
@@ -29,7 +29,7 @@ public record KnetParameters(
         links = List.copyOf(links);
     }
 
-    /** With failures found by timeouts alone. */
+    /** Creates settings that detect failures by timeouts alone. */
     public KnetParameters(
             LinkMode linkMode,
             List<LinkParameters> links,
@@ -53,7 +53,7 @@ public record KnetParameters(
                 FailureDetection.BY_TIMEOUTS);
     }
 
-    /** The same, with failures found another way. */
+    /** Returns a copy with different failure detection settings. */
     public KnetParameters with(FailureDetection other) {
         return new KnetParameters(
                 linkMode,
@@ -68,7 +68,7 @@ public record KnetParameters(
                 other);
     }
 
-    /** With the values of {@link TotemKeys}. */
+    /** Creates the settings from the values of {@link TotemKeys}. */
     public static KnetParameters of(
             KeyValues values, LinkMode linkMode, List<LinkParameters> links, CryptoParameters crypto) {
         return new KnetParameters(

@@ -1,11 +1,11 @@
 package org.quorate.config;
 
-/** How data is spread over the links to one host (spec 10 §5.1). */
+/** Selects how data is distributed over the links to one host (spec 10 §5.1). */
 public enum LinkMode {
-    /** Everything on the best link. */
+    /** Sends all data on the best link. */
     PASSIVE,
-    /** Everything on every link. */
+    /** Sends all data on every link. */
     ACTIVE,
-    /** Message by message on the next link. */
+    /** Sends each message on the next link in turn (round robin). */
     RR
 }

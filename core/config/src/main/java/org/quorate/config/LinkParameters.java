@@ -4,19 +4,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One link (ring) of the cluster, the same for all members (spec 10 §12.1).
+ * The settings of one link (ring) of the cluster, which are the same for all members (spec 10 §12.1).
  *
- * @param link 0..7
- * @param port UDP port on every node
- * @param priority 0..255, higher wins in passive mode
- * @param pingIntervalMs effective, derived from the token timeout unless configured
- * @param pingTimeoutMs effective, likewise
- * @param pingPrecision samples of the running latency average
- * @param pongCount link up after this many pongs and one more
- * @param sctp {@code knet_transport: sctp}
- * @param multicast with the transport {@code udp}, else {@code null}
- * @param earlierPorts by node id, the port to and from nodes that were on the link before {@code port} changed: a working link stays
- *     where it is until a restart
+ * @param link the link number, 0..7
+ * @param port the UDP port on every node
+ * @param priority 0..255; in passive mode the link with the higher value is used
+ * @param pingIntervalMs the effective ping interval, derived from the token timeout unless it is configured
+ * @param pingTimeoutMs the effective ping timeout, derived in the same way
+ * @param pingPrecision the number of samples in the running latency average
+ * @param pongCount the link comes up after this many pongs plus one
+ * @param sctp whether {@code knet_transport: sctp} is set
+ * @param multicast the multicast settings with the transport {@code udp}, otherwise {@code null}
+ * @param earlierPorts the port, by node id, that is used with nodes that were on the link before {@code port} changed;
+ *     a working link keeps its port until a restart
  */
 public record LinkParameters(
         int link,
@@ -29,14 +29,14 @@ public record LinkParameters(
         boolean sctp,
         @Nullable MulticastParameters multicast,
         Map<Integer, Integer> earlierPorts) {
-    /** Links a host may have: numbers 0..7. */
+    /** The maximum number of links of a host. They are numbered 0..7. */
     public static final int MAX_LINKS = 8;
 
     public LinkParameters {
         earlierPorts = Map.copyOf(earlierPorts);
     }
 
-    /** A link on one port, of a transport that sends to one node at a time. */
+    /** Creates a link of a unicast transport that uses the same port for all nodes. */
     public LinkParameters(
             int link,
             int port,
@@ -49,12 +49,12 @@ public record LinkParameters(
         this(link, port, priority, pingIntervalMs, pingTimeoutMs, pingPrecision, pongCount, sctp, null, Map.of());
     }
 
-    /** The UDP port on which this node and the given one talk. */
+    /** Returns the UDP port that this node and the given node use with each other. */
     public int portWith(int nodeId) {
         return earlierPorts.getOrDefault(nodeId, port);
     }
 
-    /** With another multicast group, to which nodes listen on this port. */
+    /** Returns a copy with a different multicast group and the port on which the nodes listen to that group. */
     public LinkParameters withGroup(int groupPort, @Nullable MulticastParameters group) {
         return new LinkParameters(
                 link,
@@ -69,7 +69,7 @@ public record LinkParameters(
                 earlierPorts);
     }
 
-    /** With other {@link #earlierPorts}. */
+    /** Returns a copy with different {@link #earlierPorts}. */
     public LinkParameters withEarlierPorts(Map<Integer, Integer> ports) {
         return new LinkParameters(
                 link, port, priority, pingIntervalMs, pingTimeoutMs, pingPrecision, pongCount, sctp, multicast, ports);

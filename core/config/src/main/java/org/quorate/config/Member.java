@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 
 /**
- * One {@code nodelist.node}.
+ * One {@code nodelist.node} entry.
  *
- * @param nodeId unsigned, never 0; 1..65535 with knet
- * @param name {@code name}, or {@code null}
- * @param addresses {@code ring0_addr}..{@code ring7_addr} resolved, indexed by link; always 8 entries
+ * @param nodeId the unsigned node id, never 0; 1..65535 with knet
+ * @param name the value of {@code name}, or {@code null}
+ * @param addresses the resolved {@code ring0_addr}..{@code ring7_addr}, indexed by link; the list always has 8 entries
  */
 public record Member(int nodeId, @Nullable String name, List<Optional<IpAddress>> addresses) {
     public Member {

@@ -6,14 +6,15 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.ProcessKeys;
 
 /**
- * The {@code system} section (spec 50 §4.5); nothing of it changes at run time.
+ * The {@code system} section (spec 50 §4.5). None of its values changes at run time.
  *
  * @param ipcType {@code native}, {@code shm} or {@code socket}
- * @param schedRr whether to ask for real-time scheduling
- * @param priority {@code max}, {@code min} or an integer; used without real-time scheduling only, unchecked
+ * @param schedRr whether to request real-time scheduling
+ * @param priority {@code max}, {@code min} or an integer; it is not validated here, and is only used without real-time
+ *     scheduling
  * @param moveToRootCgroup {@code yes}, {@code no} or {@code auto}
- * @param allowKnetHandleFallback whether to do without the privileges knet asks for
- * @param stateDirectory where ring ids are kept
+ * @param allowKnetHandleFallback whether to continue without the privileges that knet requests
+ * @param stateDirectory the directory in which ring ids are stored
  */
 public record SystemConfiguration(
         String ipcType,
@@ -22,13 +23,13 @@ public record SystemConfiguration(
         String moveToRootCgroup,
         boolean allowKnetHandleFallback,
         String stateDirectory) {
-    /** Where ring ids are kept unless configured otherwise. */
+    /** The default directory in which ring ids are stored. */
     public static final String DEFAULT_STATE_DIRECTORY = ProcessKeys.STATE_DIR.defaultText();
 
     private static final int HIGHEST_PRIORITY = -20;
     private static final int LOWEST_PRIORITY = 19;
 
-    /** Reads the {@code system.*} keys, already checked by the parser. */
+    /** Reads the {@code system.*} keys, which the parser has already checked. */
     public static SystemConfiguration of(Cmap map) {
         KeyValues values = KeyValues.of(map);
         return new SystemConfiguration(
@@ -41,8 +42,9 @@ public record SystemConfiguration(
     }
 
     /**
-     * The nice value of {@link #priority()}, within -20..19; empty if the text is none, which the daemon refuses with exit status 8
-     * and {@code Priority value <s> is invalid}, but only when it needs it.
+     * Returns the nice value of {@link #priority()}, within -20..19, or an empty result if the text is not a valid
+     * priority. The daemon rejects an invalid one with exit status 8 and {@code Priority value <s> is invalid}, but
+     * only when it needs the value.
      */
     public OptionalInt niceValue() {
         switch (priority) {

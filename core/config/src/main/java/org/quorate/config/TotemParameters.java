@@ -12,11 +12,14 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.Reload;
 import org.quorate.config.key.TotemKeys;
 
-/** What totem is built from: the effective numbers and flags of {@link TotemKeys}, all derived together (spec 20 §9.1, spec 50 §5.1). */
+/**
+ * The settings of the Totem layer: the effective numbers and flags of {@link TotemKeys}, which are all derived together
+ * (spec 20 §9.1, spec 50 §5.1).
+ */
 public final class TotemParameters {
     private static final List<Key> KEYS = TotemKeys.TOTEM.keys();
 
-    /** By {@link Key#position}, for the ring asks at every token. */
+    /** The values, indexed by {@link Key#position} because the ring reads them at every token. */
     private final int[] values;
 
     private TotemParameters(ToIntFunction<Key> value) {
@@ -34,9 +37,9 @@ public final class TotemParameters {
     }
 
     /**
-     * As with a file that has so many nodes and these keys; nothing is checked.
+     * Returns the settings of a file that has this many nodes and these keys. Nothing is validated.
      *
-     * @param given numbers, and 1 or 0 for flags
+     * @param given the configured numbers, with 1 or 0 for flags
      */
     public static TotemParameters of(int nodes, Map<Key, Integer> given) {
         Cmap map = new Cmap();
@@ -46,26 +49,30 @@ public final class TotemParameters {
         return of(KeyValues.of(map, nodes));
     }
 
-    /** With the new values of those keys that can change while a node runs. */
+    /** Returns a copy with the new values of those keys that can change while a node is running. */
     public TotemParameters changedTo(KeyValues configured) {
         return new TotemParameters(key -> key.reload() == Reload.AT_ONCE ? configured.integer(key) : get(key));
     }
 
-    /** A copy with another value, in the key's unit, for one key. */
+    /** Returns a copy in which one key has a different value, given in the key's unit. */
     public TotemParameters with(Key changed, int value) {
         return new TotemParameters(key -> key.position() == changed.position() ? value : get(key));
     }
 
     /**
-     * In the key's unit, cut to the range of an int.
+     * Returns the value in the key's unit, limited to the range of an int.
      *
-     * @param key a number of {@link TotemKeys}
+     * @param key a numeric key of {@link TotemKeys}
      */
     public int get(Key key) {
         return values[key.position()];
     }
 
-    /** @param key a flag of {@link TotemKeys} */
+    /**
+     * Returns whether a flag is set.
+     *
+     * @param key a flag of {@link TotemKeys}
+     */
     public boolean isOn(Key key) {
         return get(key) != 0;
     }

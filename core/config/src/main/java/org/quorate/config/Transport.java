@@ -1,6 +1,6 @@
 package org.quorate.config;
 
-/** {@code totem.transport} (spec 20 §8). */
+/** The values of {@code totem.transport} (spec 20 §8). */
 public enum Transport {
     KNET("knet", "Kronosnet"),
     UDPU("udpu", "UDP/IP Unicast"),
@@ -14,12 +14,12 @@ public enum Transport {
         this.title = title;
     }
 
-    /** As written in corosync.conf. */
+    /** Returns the name as it is written in corosync.conf. */
     public String keyword() {
         return keyword;
     }
 
-    /** As printed in {@code Initializing transport (…)}. */
+    /** Returns the name as it is printed in {@code Initializing transport (…)}. */
     public String title() {
         return title;
     }

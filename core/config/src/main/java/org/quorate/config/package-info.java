@@ -1,4 +1,7 @@
-/** The typed cluster configuration: what the layers are built from, checked and with every default filled in (spec 50 §4, §5). */
+/**
+ * The typed cluster configuration from which the layers are built. It is validated and has every default filled in
+ * (spec 50 §4, §5).
+ */
 @NullMarked
 package org.quorate.config;
 

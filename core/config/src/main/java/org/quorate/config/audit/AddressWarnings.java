@@ -3,7 +3,9 @@ package org.quorate.config.audit;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 
-/** Warns of IPv4 addresses in the octal, hexadecimal or short forms of libc, which seldom mean what they seem to. */
+/**
+ * Warns about IPv4 addresses in libc's octal, hexadecimal or short forms, which rarely mean what they appear to mean.
+ */
 final class AddressWarnings {
     static final String DECIMAL_REMEDY =
             "Write four decimal numbers from 0 to 255 without leading zeros; a number with a leading zero is read as octal";
@@ -25,7 +27,7 @@ final class AddressWarnings {
                         key,
                         "The address " + text + " is read as " + address
                                 + (hasLeadingZero(text) ? ", because a number with a leading zero is octal" : ""),
-                        "Write the address that is meant as four decimal numbers without leading zeros");
+                        "Write the intended address as four decimal numbers without leading zeros");
             }
         }
     }

@@ -14,7 +14,10 @@ import org.quorate.config.host.FileRead;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
-/** The real machine, but for what it is told to assume: so a reading gets past what is missing here. It creates no file. */
+/**
+ * A view of the real machine with assumptions laid over it, so that reading a configuration can continue past what is
+ * missing on this machine. It never creates a file.
+ */
 final class AssumedMachine implements HostEnvironment {
     private static final int EACCES = 13;
     private static final SystemError IS_A_DIRECTORY = new SystemError(21, "Is a directory");
@@ -32,7 +35,11 @@ final class AssumedMachine implements HostEnvironment {
     private List<IpAddress> interfaces = List.of();
     private int invented;
 
-    /** @param isAnyMachine whether files, directories and accounts are taken for granted */
+    /**
+     * Wraps the real machine.
+     *
+     * @param isAnyMachine whether all files, directories and accounts are assumed to exist
+     */
     AssumedMachine(HostEnvironment real, boolean isAnyMachine) {
         this.real = real;
         this.isAnyMachine = isAnyMachine;
@@ -42,7 +49,10 @@ final class AssumedMachine implements HostEnvironment {
         return isAnyMachine;
     }
 
-    /** This file, and no key, is always the real one. */
+    /**
+     * Marks a path as a configuration file, which is always read from the real machine and is never treated as a key
+     * file.
+     */
     void readsConfiguration(String path) {
         configurations.add(path);
     }
@@ -52,7 +62,7 @@ final class AssumedMachine implements HostEnvironment {
         interfaces = own;
     }
 
-    /** That a key file, a log file or a directory is as it should be. */
+    /** Assumes that a key file, a log file or a directory is usable. */
     void assumePath(String path) {
         assumedPaths.add(path);
     }
@@ -62,7 +72,7 @@ final class AssumedMachine implements HostEnvironment {
         addresses.put(name, List.of(inventAddress(isV6)));
     }
 
-    /** One that no cluster has, and another each time. */
+    /** Returns a new placeholder address that no real cluster uses. */
     IpAddress inventAddress(boolean isV6) {
         invented++;
         return IpAddress.of(
@@ -71,17 +81,17 @@ final class AssumedMachine implements HostEnvironment {
                         : "240.0." + (invented >> 8 & 0xFF) + '.' + (invented & 0xFF));
     }
 
-    /** Names that have an invented address. */
+    /** Returns the names that were given a placeholder address. */
     Set<String> assumedNames() {
         return assumedNames;
     }
 
-    /** What this user may not look at. The daemon runs as root, and may. */
+    /** Returns the paths that this user may not access. The daemon runs as root and can access them. */
     Set<String> closedPaths() {
         return closedPaths;
     }
 
-    /** {@code user} or {@code group}, by the name that the real machine does not know. */
+    /** Returns the account names that the real machine does not know, each mapped to {@code user} or {@code group}. */
     Map<String, String> missingAccounts() {
         return missingAccounts;
     }
@@ -106,7 +116,10 @@ final class AssumedMachine implements HostEnvironment {
         return isAssumed(directory) ? null : unlessClosed(directory, real.enterDirectory(directory));
     }
 
-    /** Without opening it: root can if its directory is there, and it is none itself. */
+    /**
+     * Checks the log file without opening it. Root can open it if its directory exists and it is not a directory
+     * itself.
+     */
     @Override
     public @Nullable SystemError openLogFile(String path) {
         if (isAssumed(path)) {
@@ -141,7 +154,7 @@ final class AssumedMachine implements HostEnvironment {
         return hostName == null ? real.interfaceAddresses() : interfaces;
     }
 
-    /** Once for each name, for a file is read many times and the name service may be slow. */
+    /** Resolves each name only once, because a file is read many times and the name service may be slow. */
     @Override
     public List<IpAddress> resolve(String name) {
         return addresses.computeIfAbsent(name, real::resolve);
@@ -167,7 +180,7 @@ final class AssumedMachine implements HostEnvironment {
             return account;
         }
         missingAccounts.put(name, kind);
-        // the same for a name in two files that are compared
+        // A name must get the same id in both files that are compared.
         return new Account.Found(name.hashCode() >>> 1);
     }
 }

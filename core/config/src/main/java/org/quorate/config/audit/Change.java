@@ -3,12 +3,12 @@ package org.quorate.config.audit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that is another in effect.
+ * An effective value that differs between two configurations.
  *
- * @param key as the map has it, but a node's as {@code nodelist.node[ID].name}
- * @param before {@code null} if there was none; of a secret only that it is one
- * @param isDerived whether it only follows from other keys
- * @param note why it has this effect, if that is not plain; else empty
+ * @param key the cmap key, except that the keys of a node have the form {@code nodelist.node[ID].name}
+ * @param before the old value, or {@code null} if there was none; a secret is replaced by a placeholder
+ * @param isDerived whether the change only follows from other keys
+ * @param note an explanation of the effect if it is not obvious, otherwise empty
  */
 public record Change(
         String key,
@@ -18,15 +18,15 @@ public record Change(
         boolean isDerived,
         Effect effect,
         String note) {
-    /** What it takes to get a change into a running cluster, the easiest first. */
+    /** The action that applies a change to a running cluster, ordered from the least to the most disruptive. */
     public enum Effect {
         NONE,
         RELOAD,
-        /** Of one node after the other. */
+        /** The change needs a rolling restart. */
         RESTART,
-        /** Nodes with and without the change do not find each other, so all must be stopped first. */
+        /** All nodes must be stopped first, because nodes with and without the change cannot communicate. */
         RESTART_ALL,
-        /** The running nodes do not take the file. */
+        /** The running nodes reject the file. */
         REFUSED
     }
 }

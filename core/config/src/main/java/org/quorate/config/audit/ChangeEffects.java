@@ -11,12 +11,15 @@ import org.quorate.config.key.LinkKeys;
 import org.quorate.config.key.QuorumKeys;
 import org.quorate.config.key.TotemKeys;
 
-/** What it takes to change one key of a running cluster: what its description says, and for links what the transport allows. */
+/**
+ * Determines what is needed to change one key in a running cluster. It uses the key's description and, for links, what
+ * the transport allows.
+ */
 final class ChangeEffects {
     private static final Pattern ADDRESS = Pattern.compile("nodelist\\.node\\[(\\d+)]\\.ring(\\d)_addr");
     private static final Pattern OF_LINK = Pattern.compile("totem\\.interface\\.(\\d)\\..*");
 
-    /** As in {@link Change}. */
+    /** The effect and the note of a {@link Change}. */
     record Verdict(Change.Effect effect, String note) {
         static final Verdict RELOAD = new Verdict(Change.Effect.RELOAD, "");
     }
@@ -45,7 +48,7 @@ final class ChangeEffects {
         return switch (described.reload()) {
             case AT_ONCE -> Verdict.RELOAD;
             case STORED, FIXED -> new Verdict(Change.Effect.RESTART, "");
-            case DEVICE_RESTART -> new Verdict(Change.Effect.RESTART, "of corosync-qdevice alone");
+            case DEVICE_RESTART -> new Verdict(Change.Effect.RESTART, "only corosync-qdevice must be restarted");
             case BY_LINK -> ofLink(key, described);
         };
     }
@@ -60,7 +63,7 @@ final class ChangeEffects {
             return old.isPresent() && next.isPresent() && !old.equals(next)
                     ? new Verdict(
                             Change.Effect.REFUSED,
-                            "a link keeps its addresses; 'pvecm address change' goes by way of another link")
+                            "the addresses of an existing link cannot change; use 'pvecm address change', which works through another link")
                     : Verdict.RELOAD;
         }
         Matcher link = OF_LINK.matcher(key);
@@ -73,7 +76,7 @@ final class ChangeEffects {
                 isPort
                         ? new Verdict(
                                 Change.Effect.RESTART_ALL,
-                                "or take the link away with one reload, and put it back with the next")
+                                "or remove the link with one reload and add it again with the next")
                         : new Verdict(Change.Effect.NONE, "");
             case UDPU -> isPort ? Verdict.RELOAD : new Verdict(Change.Effect.NONE, "");
             case UDP ->

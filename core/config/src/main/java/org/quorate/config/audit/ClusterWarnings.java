@@ -12,9 +12,9 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.QuorumKeys;
 import org.quorate.config.key.TotemKeys;
 
-/** Configurations with which nodes start, but make a cluster that is unsafe or frail. */
+/** Warns about configurations with which nodes start, but which make the cluster unsafe or fragile. */
 final class ClusterWarnings {
-    private static final String DEVICE = "a quorum device by 'pvecm qdevice setup'";
+    private static final String DEVICE = "a quorum device with 'pvecm qdevice setup'";
 
     private final Draft draft;
     private final ClusterConfiguration cluster;
@@ -38,30 +38,30 @@ final class ClusterWarnings {
     private void crypto() {
         boolean isKnet = cluster.transport() == Transport.KNET;
         String remedy = "Write " + (isKnet ? "" : "'transport: knet' and ")
-                + "'secauth: on' without crypto_cipher and crypto_hash, and give all nodes one key of 'quorate keygen'";
-        boolean isMended = draft.problems().stream()
+                + "'secauth: on' without crypto_cipher and crypto_hash, and give all nodes the same key from 'quorate keygen'";
+        boolean hasCryptoError = draft.problems().stream()
                 .anyMatch(problem -> problem.isError() && problem.key().matches("totem\\.(secauth|crypto_.*)"));
-        if (cluster.members().size() < 2 || isMended) {
+        if (cluster.members().size() < 2 || hasCryptoError) {
             return;
         }
         if (values.text(TotemKeys.CRYPTO_HASH).equals("none")) {
             warn(
                     WarningCode.NO_AUTHENTICATION.with(),
                     TotemKeys.CRYPTO_HASH,
-                    "Packets travel in clear text and without a key: whoever is on the network can read them, and pose as a node",
+                    "Packets are neither encrypted nor authenticated: anyone on the network can read them and impersonate a node",
                     remedy);
         } else if (values.text(TotemKeys.CRYPTO_CIPHER).equals("none")) {
             warn(
                     WarningCode.NO_ENCRYPTION.with(),
                     TotemKeys.CRYPTO_CIPHER,
-                    "Packets are authenticated, but travel in clear text",
+                    "Packets are authenticated, but not encrypted",
                     "Write 'crypto_cipher: aes256'");
         }
         if (draft.has("totem.key") && draft.has("totem.keyfile")) {
             warn(
                     WarningCode.KEY_BESIDE_KEY_FILE.with(),
                     TotemKeys.KEY,
-                    "totem.key has no effect beside keyfile",
+                    "totem.key has no effect when keyfile is set",
                     "Remove one of them");
         }
     }
@@ -74,7 +74,7 @@ final class ClusterWarnings {
                 draft.warning(
                         WarningCode.NODE_WITHOUT_ADDRESS.with(draft.nameOf(node)),
                         node + "ring0_addr",
-                        draft.title(node) + " has no address: the others start, but it does not",
+                        draft.title(node) + " has no address: it will not start, although the other nodes will",
                         "Add 'ring0_addr: ADDRESS' to its section");
             }
             String first = draft.has(key) ? seen.putIfAbsent(draft.text(key), key) : null;
@@ -83,7 +83,7 @@ final class ClusterWarnings {
                         WarningCode.DUPLICATE_NAME.with(draft.text(key)),
                         key,
                         "The node in line " + draft.lineOf(first)
-                                + " has this name, too: both machines take themselves for that one",
+                                + " has the same name, so both machines will act as that node",
                         "Give each node the host name of its machine");
             }
         }
@@ -93,7 +93,7 @@ final class ClusterWarnings {
         List<String> nodes = draft.nodes();
         List<Member> members = cluster.members();
         if (nodes.size() != members.size()) {
-            // an entry without id and address is no member, so the two lists do not go together
+            // An entry without an id and an address is not a member, so the two lists do not line up.
             return;
         }
         Map<IpAddress, String> seen = new HashMap<>();
@@ -109,14 +109,14 @@ final class ClusterWarnings {
                         WarningCode.DUPLICATE_ADDRESS.with(address),
                         key,
                         "The node in line " + draft.lineOf(first) + " has " + address
-                                + ", too: only one of them can be reached",
-                        "Give each node an address of its own");
+                                + " as well, so only one of the two nodes can be reached",
+                        "Give each node a unique address");
             } else if (address != null && hasOthers && isLoopback(address)) {
                 draft.warning(
                         WarningCode.LOOPBACK_ADDRESS.with(draft.nameOf(nodes.get(i)), address),
                         key,
                         draft.title(nodes.get(i)) + " has the loopback address " + address
-                                + " here, at which no other machine finds it",
+                                + " on this machine, and no other machine can reach it there",
                         "Write its address in the cluster's network, or correct its name in /etc/hosts");
             }
         }
@@ -133,14 +133,15 @@ final class ClusterWarnings {
                     WarningCode.CONSENSUS_BELOW_TOKEN.with(token),
                     TotemKeys.CONSENSUS_MS,
                     "consensus is below the token timeout of " + token
-                            + " ms: a ring is formed without nodes that still wait for the token",
+                            + " ms: a new ring can exclude nodes that are still waiting for the token",
                     "Remove the line to get 1.2 * token");
         }
         if (values.number(TotemKeys.TOKEN_RETRANSMIT_MS) >= token) {
             warn(
                     WarningCode.RETRANSMIT_NOT_BELOW_TOKEN.with(token),
                     TotemKeys.TOKEN_RETRANSMIT_MS,
-                    "token_retransmit is not below the token timeout of " + token + " ms: a lost token breaks the ring",
+                    "token_retransmit is not below the token timeout of " + token
+                            + " ms: every lost token causes a membership change",
                     "Remove the line");
         }
     }
@@ -153,8 +154,8 @@ final class ClusterWarnings {
                 warn(
                         WarningCode.NO_QUORUM_PROVIDER.with(),
                         QuorumKeys.PROVIDER,
-                        "There is no quorum provider: every part of a split cluster is quorate",
-                        "Write 'provider: corosync_votequorum' in a section quorum");
+                        "There is no quorum provider: every partition of a split cluster is quorate (split brain)",
+                        "Write 'provider: corosync_votequorum' in the quorum section");
             }
             return;
         }
@@ -174,16 +175,16 @@ final class ClusterWarnings {
             warn(
                     WarningCode.TWO_VOTES.with(),
                     QuorumKeys.PROVIDER,
-                    "With two votes the loss of either node ends the quorum",
+                    "With two votes, the cluster loses quorum when either node fails",
                     "Add a third node, or " + DEVICE);
         } else if (votes.total() % 2 == 0 && nodes > 1) {
             warn(
                     WarningCode.EVEN_VOTES.with(votes.total()),
                     QuorumKeys.PROVIDER,
-                    "There are " + votes.total() + " votes: after a split into halves neither is quorate",
+                    "There are " + votes.total() + " votes: if the cluster splits evenly, neither partition is quorate",
                     votes.ofDevice() == 0
                             ? "Add a node, a quorum device or 'auto_tie_breaker: 1'"
-                            : "Remove the quorum device: it is for an even number of nodes");
+                            : "Remove the quorum device: it is meant for an even number of nodes");
         }
         if (!values.isOn(QuorumKeys.AUTO_TIE_BREAKER) && values.given(QuorumKeys.AUTO_TIE_BREAKER_NODE) != null) {
             warn(
@@ -200,20 +201,20 @@ final class ClusterWarnings {
             warn(
                     WarningCode.TWO_NODE_WITH_MORE_NODES.with(nodes),
                     QuorumKeys.TWO_NODE,
-                    "two_node with " + nodes + " nodes: any single node is quorate",
+                    "two_node with " + nodes + " nodes: any single node is quorate on its own (split brain)",
                     "Remove the line");
         } else if (values.given(QuorumKeys.WAIT_FOR_ALL) != null && !values.isOn(QuorumKeys.WAIT_FOR_ALL)) {
             warn(
                     WarningCode.TWO_NODE_WITHOUT_WAIT_FOR_ALL.with(),
                     QuorumKeys.WAIT_FOR_ALL,
-                    "two_node without wait_for_all: a node that starts while it is cut off is quorate beside the other, and may fence it",
+                    "two_node without wait_for_all: a node that starts while disconnected becomes quorate as well, and may fence the other node",
                     "Remove the line");
         } else {
             warn(
                     WarningCode.TWO_NODE_NEEDS_FENCING.with(),
                     QuorumKeys.TWO_NODE,
-                    "With two_node both nodes are quorate when they lose each other, and after a start one waits for the other",
-                    "Have fencing, or remove the line and add " + DEVICE);
+                    "With two_node, both nodes stay quorate when they lose contact, and a starting node waits for the other one",
+                    "Set up fencing, or remove the line and add " + DEVICE);
         }
     }
 
@@ -222,18 +223,18 @@ final class ClusterWarnings {
             warn(
                     WarningCode.TWO_NODE_IGNORED.with(),
                     QuorumKeys.TWO_NODE,
-                    "two_node is switched off by auto_tie_breaker",
+                    "two_node is disabled by auto_tie_breaker",
                     "Remove one of them");
         }
         if (votes.total() % 2 != 0) {
             String effect = values.isOn(QuorumKeys.WAIT_FOR_ALL)
-                    ? "two parts can be quorate if the network changes twice"
-                    : "it is switched off";
+                    ? "two partitions can both be quorate (split brain) if the network changes twice"
+                    : "the option is disabled";
             warn(
                     WarningCode.TIE_BREAKER_WITH_ODD_VOTES.with(votes.total(), values.isOn(QuorumKeys.WAIT_FOR_ALL)),
                     QuorumKeys.AUTO_TIE_BREAKER,
                     "auto_tie_breaker with " + votes.total() + " votes: " + effect,
-                    "Remove the line: an odd number of votes has no tie");
+                    "Remove the line: an odd number of votes cannot tie");
         }
         String chosen = values.text(QuorumKeys.AUTO_TIE_BREAKER_NODE);
         List<String> ids = cluster.members().stream()
@@ -244,9 +245,9 @@ final class ClusterWarnings {
                     WarningCode.TIE_BREAKER_NOT_ONE_NODE.with(chosen),
                     QuorumKeys.AUTO_TIE_BREAKER_NODE,
                     ids.containsAll(List.of(chosen.split("\\s+", -1)))
-                            ? "With a list of tie breakers two parts can be quorate if the network changes twice"
-                            : "'" + chosen + "' is not a node of the list",
-                    "Write lowest, highest or one node's id");
+                            ? "With a list of tie breakers, two partitions can both be quorate (split brain) if the network changes twice"
+                            : "'" + chosen + "' is not in the node list",
+                    "Write lowest, highest or the id of one node");
         }
     }
 
@@ -256,7 +257,7 @@ final class ClusterWarnings {
             warn(
                     WarningCode.DEVICE_WITHOUT_MODEL.with(),
                     QuorumKeys.DEVICE_MODEL,
-                    "The section device has no effect without a model",
+                    "The device section has no effect without a model",
                     "Add 'model: net'");
         }
     }

@@ -14,11 +14,12 @@ import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 
 /**
- * All errors of a corosync.conf, then warnings. The daemon's reader stops at its first refusal. So that one is noted and mended in memory,
- * and the reader is asked again until it is content: there is an error exactly if the start of the node or of its quorum device would be refused.
+ * Finds all errors in a corosync.conf, and then its warnings. The daemon's reader stops at the first error, so the
+ * audit records that error, corrects it in memory and runs the reader again until the reader accepts the result. The
+ * audit therefore reports an error exactly if the node or its quorum device would refuse to start.
  */
 public final class ConfigurationAudit {
-    /** Each round mends one kind of error, or one address of a node. */
+    /** The maximum number of rounds. Each round corrects one kind of error, or one address of a node. */
     private static final int MAX_ROUNDS = 2000;
 
     private final Draft draft;
@@ -38,17 +39,21 @@ public final class ConfigurationAudit {
         }
     }
 
-    /** @param machine on which a node is to start with the file; nothing is changed on it */
+    /**
+     * Checks a file for a particular machine.
+     *
+     * @param machine the machine on which a node is to start with the file; nothing on it is changed
+     */
     public static ConfigurationAudit here(String path, HostEnvironment machine, Rehearsal rehearsal) {
         return new ConfigurationAudit(path, new AssumedMachine(machine, false), rehearsal);
     }
 
-    /** Of the file alone: the machine gives only the file and the addresses of names. */
+    /** Checks the file independently of any machine. The machine is only used to read the file and to resolve names. */
     public static ConfigurationAudit anywhere(String path, HostEnvironment machine, Rehearsal rehearsal) {
         return new ConfigurationAudit(path, new AssumedMachine(machine, true), rehearsal);
     }
 
-    /** By kind, then by place. */
+    /** Returns all problems, sorted by kind and then by location. */
     public List<Problem> problems() {
         return draft.problems().stream()
                 .sorted(Comparator.comparing(Problem::kind)
@@ -57,39 +62,44 @@ public final class ConfigurationAudit {
                 .toList();
     }
 
-    /** The errors that stop a node. Those that stop only its quorum device are not among them. */
+    /**
+     * Returns the errors that prevent a node from starting. Errors that only stop its quorum device are not included.
+     */
     public List<Problem> errors() {
         return problems().stream()
                 .filter(problem -> problem.isError() && problem.kind() != Problem.Kind.DEVICE_ERROR)
                 .toList();
     }
 
-    /** Whether the file has any error, including one that stops only the quorum device. */
+    /** Returns whether the file has any error, including one that stops only the quorum device. */
     public boolean hasErrors() {
         return problems().stream().anyMatch(Problem::isError);
     }
 
-    /** Whether it got to the end; else more errors may show when those told are mended. */
+    /** Returns whether the whole file was checked. If not, more errors may appear after the reported ones are fixed. */
     public boolean isComplete() {
         return accepted != null;
     }
 
-    /** Files and directories that this user may not look at, and that were taken to be in order. */
+    /** Returns the files and directories that this user may not access, and that were assumed to be correct. */
     public List<String> closedPaths() {
         return List.copyOf(draft.machine().closedPaths());
     }
 
-    /** Names in the node list that have no address here; {@link #cluster} has invented ones for them. */
+    /**
+     * Returns the names in the node list that do not resolve on this machine. {@link #cluster} has placeholder
+     * addresses for them.
+     */
     public List<String> unresolvedNames() {
         return List.copyOf(draft.machine().assumedNames());
     }
 
-    /** Of a file without errors. */
+    /** Returns the configuration. The file must have no errors. */
     public ClusterConfiguration cluster() {
         return accepted().configuration().cluster();
     }
 
-    /** The value of a key of the map; empty if it is not set. */
+    /** Returns the value of a cmap key, or an empty string if it is not set. */
     public String text(String key) {
         return draft.text(key);
     }
@@ -110,8 +120,8 @@ public final class ConfigurationAudit {
                 .missingAccounts()
                 .forEach((name, kind) -> draft.machineError(
                         "",
-                        "There is no " + kind + " '" + name + "', which a section uidgid names",
-                        "Make that " + kind + ", or remove the line here or in uidgid.d"));
+                        "There is no " + kind + " '" + name + "', but a uidgid section names it",
+                        "Create that " + kind + ", or remove the line here or in uidgid.d"));
         Set<Attempt> tried = new HashSet<>();
         ConfigurationError first = refusal();
         ConfigurationError refusal = first;
@@ -125,18 +135,20 @@ public final class ConfigurationAudit {
                 && first != null
                 && errors().isEmpty()
                 && !draft.machine().isAnyMachine()) {
-            // whatever a mending has left unsaid, a refused file is never called good
-            draft.error("", first.text(), "Mend this, and check again");
+            // A file that the reader rejected is never reported as valid, even if the recovery recorded no error.
+            draft.error("", first.text(), "Fix this error and check again");
         } else if (refusal != null) {
-            draft.error("", refusal.text(), "Mend this, and check again");
+            draft.error("", refusal.text(), "Fix this error and check again");
             KeyWarnings.addTo(draft);
         }
     }
 
-    /** An error that comes again without a new problem in between was not corrected. */
+    /**
+     * One attempt to correct an error. If the same error recurs without a new problem in between, it was not corrected.
+     */
     private record Attempt(ConfigurationError error, int problems) {}
 
-    /** Of the draft as it is. Without one the warnings are added. */
+    /** Returns the first error of the current draft. If there is none, adds the warnings and returns {@code null}. */
     private @Nullable ConfigurationError refusal() {
         ConfigurationResult result = ConfigurationReader.read(Draft.copyOf(draft.map()), draft.machine());
         if (result instanceof ConfigurationResult.Refused refused) {
@@ -154,7 +166,9 @@ public final class ConfigurationAudit {
         return start.refusal();
     }
 
-    /** Only warnings about a key are added. The audit finds the others itself, with their lines. */
+    /**
+     * Adds a warning of the daemon if it is about a key. The audit finds the others itself, with their line numbers.
+     */
     private void addDaemonsWarning(ConfigurationNotice notice) {
         if (draft.has(notice.key())) {
             draft.warning(

@@ -23,16 +23,16 @@ import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ReloadResult;
 
 /**
- * What becomes of a cluster that runs with one corosync.conf and gets another.
+ * Describes what happens to a running cluster when its corosync.conf is replaced by another one.
  *
- * @param effect of all changes together
- * @param refusals why running nodes do not take the new file, by the engine's own reload
+ * @param effect the combined effect of all changes
+ * @param refusals the reasons why running nodes reject the new file, as found by the engine's own reload code
  */
 public record ConfigurationDiff(
         List<Change> changes, Change.Effect effect, List<String> refusals, List<String> warnings) {
     private static final String SECRET = "(secret)";
 
-    /** One of the files is none to start with. */
+    /** Thrown if one of the files has an error that prevents a node from starting. */
     public static final class Unusable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -41,7 +41,11 @@ public record ConfigurationDiff(
         }
     }
 
-    /** @param host gives only the files and the addresses of names */
+    /**
+     * Compares two files.
+     *
+     * @param host only used to read the files and to resolve names
+     */
     public static ConfigurationDiff of(String oldPath, String newPath, HostEnvironment host, Rehearsal rehearsal)
             throws Unusable {
         AssumedMachine machine = new AssumedMachine(host, true);
@@ -65,7 +69,7 @@ public record ConfigurationDiff(
                 changes, effect, refusals.stream().distinct().toList(), List.copyOf(warnings));
     }
 
-    /** What stays the same of a warning when lines are inserted or nodes change their order. */
+    /** The part of a warning that stays the same when lines are inserted or nodes are reordered. */
     private record Identity(String key, @Nullable Warning warning) {
         static Identity of(ConfigurationAudit audit, Problem problem) {
             return new Identity(
@@ -100,11 +104,11 @@ public record ConfigurationDiff(
                     && isDerived
                     && key.startsWith("totem.interface.")
                     && !key.endsWith(".mcastport")) {
-                // the defaults of a link that comes or goes
+                // The defaults of a link that is added or removed are not reported as separate changes.
                 continue;
             }
             if ((from == null || to == null) && isDerived && described != null && DeviceKeys.contains(described)) {
-                // The defaults of a quorum device that is added or removed are no changes of their own.
+                // The defaults of a quorum device that is added or removed are not reported as separate changes.
                 continue;
             }
             ChangeEffects.Verdict verdict = effects.of(key, described, isDerived);
@@ -128,7 +132,7 @@ public record ConfigurationDiff(
         return described != null && described.isSecret() ? SECRET : value.text();
     }
 
-    /** As each node would: it is started with the old file, and reloaded with the new one. */
+    /** Simulates the reload on each node: starts it with the old file and reloads it with the new one. */
     private static Change.Effect reloadEachNode(
             ConfigurationAudit before, String newPath, List<String> refusals, List<String> warnings) {
         AssumedMachine machine = before.draft().machine();
@@ -146,7 +150,7 @@ public record ConfigurationDiff(
                 if (refused.error().code() == ErrorCode.LOCAL_NODE_NOT_LISTED
                         || refused.error().code() == ErrorCode.NO_INTERFACES) {
                     warnings.add("node " + Integer.toUnsignedString(member.nodeId())
-                            + " is in the list no more, and refuses the reload: stop it first");
+                            + " is no longer in the node list and will reject the reload: stop it first");
                 } else {
                     refusals.add(refused.text());
                     effect = Change.Effect.REFUSED;
@@ -161,9 +165,9 @@ public record ConfigurationDiff(
         long old = before.draft().values().number(TotemKeys.CONFIG_VERSION);
         long next = after.draft().values().number(TotemKeys.CONFIG_VERSION);
         if (isChanged && Long.compareUnsigned(next, old) <= 0) {
-            warnings.add(
-                    "config_version does not rise: write 'config_version: " + Long.toUnsignedString(old + 1)
-                            + "' in the section totem. Else the cluster file system does not hand the file on, and a node with the old one is not noticed");
+            warnings.add("config_version was not increased: write 'config_version: " + Long.toUnsignedString(old + 1)
+                    + "' in the totem section. Otherwise the cluster file system does not distribute the file, "
+                    + "and a node that still has the old file goes unnoticed");
         }
     }
 }

@@ -13,9 +13,12 @@ import org.quorate.config.key.NodeKeys;
 import org.quorate.config.key.QuorumKeys;
 import org.quorate.config.key.TotemKeys;
 
-/** Finds the values that the engine stores without complaint, and with which corosync-qdevice then does not start. */
+/** Finds values that the engine stores without complaint, but that prevent corosync-qdevice from starting. */
 final class DeviceProblems {
-    /** The audit cannot see the device's command line, so it names the settings of {@code -S} that lift a limit. */
+    /**
+     * The {@code -S} settings that lift each limit. The audit names them because it cannot see the device's command
+     * line.
+     */
     private static final Map<Key, String> ADVANCED_SETTINGS = Map.of(
             DeviceKeys.CONNECT_TIMEOUT_MS, "net_min_connect_timeout or net_max_connect_timeout",
             DeviceKeys.HEURISTICS_TIMEOUT_MS, "heuristics_min_timeout or heuristics_max_timeout",
@@ -63,7 +66,7 @@ final class DeviceProblems {
                 : "one of these: " + key.rangeText();
         String remedy = meant == null
                 ? "Write " + choice
-                : "Write '" + key.name() + ": " + meant + "' if that is meant, or else " + choice;
+                : "Write '" + key.name() + ": " + meant + "' if you meant that, or else " + choice;
         if (key.equals(DeviceKeys.ALGORITHM) && value.equals("test")) {
             return remedy
                     + ". The algorithm test makes every partition quorate, and needs '-S net_test_algorithm_enabled=on'";
@@ -94,7 +97,10 @@ final class DeviceProblems {
         }
     }
 
-    /** The device reads a port as a decimal number, so a sign or leading zeros do not make it another port. */
+    /**
+     * Normalizes a port. The device reads it as a decimal number, so a sign or leading zeros do not make it a different
+     * port.
+     */
     private String port(Key key) {
         return values.text(key).replaceFirst("^\\+?0*", "");
     }
@@ -105,7 +111,7 @@ final class DeviceProblems {
             return;
         }
         if (!QuorumKeys.DEVICE_MODEL.accepts(model)) {
-            // This is no error, because another program may provide the device.
+            // This is not an error, because another program may provide the device.
             draft.warning(
                     WarningCode.UNSUPPORTED_DEVICE_MODEL.with(model),
                     QuorumKeys.DEVICE_MODEL.path(),
@@ -113,8 +119,8 @@ final class DeviceProblems {
                     "Write 'model: net', unless another program provides the quorum device");
             return;
         }
-        require(DeviceKeys.HOST, "The quorum device has no server", "Add 'host: ADDRESS' in a section net");
-        require(TotemKeys.CLUSTER_NAME, "The cluster has no name", "Add 'cluster_name: NAME' in the section totem");
+        require(DeviceKeys.HOST, "The quorum device has no server", "Add 'host: ADDRESS' in the net section");
+        require(TotemKeys.CLUSTER_NAME, "The cluster has no name", "Add 'cluster_name: NAME' in the totem section");
         if (values.text(DeviceKeys.ALGORITHM).equals("ffsplit")) {
             checkFfsplitVotes();
         }
@@ -131,7 +137,7 @@ final class DeviceProblems {
             draft.deviceError(
                     QuorumKeys.DEVICE_VOTES.path(),
                     "The algorithm ffsplit needs 'votes: 1'" + CONSEQUENCE,
-                    "Write 'votes: 1' in the section device");
+                    "Write 'votes: 1' in the device section");
         }
         for (String node : draft.nodes()) {
             String votes = node + NodeKeys.QUORUM_VOTES.name();

@@ -11,7 +11,7 @@ import org.quorate.config.file.LenientReading;
 import org.quorate.config.key.EffectiveValue;
 import org.quorate.config.key.KeyValues;
 
-/** A configuration in memory that is mended step by step, with the problems that were met on the way. */
+/** An in-memory copy of a configuration that is corrected step by step, together with the problems found so far. */
 final class Draft {
     private final String path;
     private final LenientReading file;
@@ -48,7 +48,7 @@ final class Draft {
         return problems;
     }
 
-    /** The code and values of each problem that does not stop a node. */
+    /** Returns the code and values of each problem that does not stop a node. */
     Map<Problem, Warning> warnings() {
         return warnings;
     }
@@ -57,19 +57,19 @@ final class Draft {
         return EffectiveValue.valuesOf(map);
     }
 
-    /** Those that begin with the prefix, in a list that stays as it is when the map changes. */
+    /** Returns the keys that start with the prefix, in a list that is not affected by later changes to the map. */
     List<String> keys(String prefix) {
         return List.copyOf(map.withPrefix(prefix).keySet());
     }
 
-    /** Of the keys that match, those with this text. */
+    /** Returns the keys that match the pattern and have this value. */
     List<String> keysWith(String regex, String text) {
         return keys("").stream()
                 .filter(key -> key.matches(regex) && text(key).equals(text))
                 .toList();
     }
 
-    /** Of a number, too; empty if it is not set. */
+    /** Returns the value as text, even if it is a number, or an empty string if the key is not set. */
     String text(String key) {
         CmapValue value = map.get(key);
         return value == null ? "" : value.text();
@@ -83,7 +83,7 @@ final class Draft {
         map.set(key, CmapValue.string(text));
     }
 
-    /** {@code nodelist.node.P.} of each node, in the order of the file. */
+    /** Returns the prefix {@code nodelist.node.P.} of each node, in file order. */
     List<String> nodes() {
         return keys("nodelist.node.").stream()
                 .filter(key -> key.matches("nodelist\\.node\\.\\d{1,6}\\..*"))
@@ -94,12 +94,12 @@ final class Draft {
                 .toList();
     }
 
-    /** By which the machine of a node finds itself; empty if it cannot. */
+    /** Returns the name by which a machine recognizes itself as this node, or an empty string if there is none. */
     String nameOf(String node) {
         return has(node + "name") ? text(node + "name") : text(node + "ring0_addr");
     }
 
-    /** For messages. */
+    /** Returns how messages refer to the node. */
     String title(String node) {
         String name = nameOf(node);
         return name.isEmpty()
@@ -113,7 +113,10 @@ final class Draft {
         return file.linesOf(key);
     }
 
-    /** Of a key; of one that is missing, the first line of the keys beside it; else 0. */
+    /**
+     * Returns the line of a key. For a missing key, returns the first line of the other keys in its section, or 0 if
+     * there are none.
+     */
     int lineOf(String key) {
         if (!linesOf(key).isEmpty()) {
             return linesOf(key).getLast();
@@ -131,7 +134,7 @@ final class Draft {
         add(Problem.Kind.ERROR, key, what, remedy);
     }
 
-    /** An error that is mended by doing without the key. */
+    /** Records an error and corrects it by deleting the key. */
     void reject(String key, String what, String remedy) {
         error(key, what, remedy);
         map.delete(key);
@@ -155,7 +158,10 @@ final class Draft {
         }
     }
 
-    /** A key is blamed once: what else is said of it follows from the first problem, or from how that was mended. */
+    /**
+     * Records a problem unless its key already has one. Further problems of a key follow from the first one, or from
+     * its correction.
+     */
     private boolean add(Problem.Kind kind, String key, String what, String remedy) {
         if (key.isEmpty() || problems.stream().noneMatch(known -> known.key().equals(key))) {
             problems.add(new Problem(kind, path, lineOf(key), key, what, remedy));

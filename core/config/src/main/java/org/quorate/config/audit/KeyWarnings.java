@@ -11,17 +11,23 @@ import org.quorate.config.key.ProcessKeys;
 import org.quorate.config.key.TotemKeys;
 import org.quorate.config.reading.MisspeltKey;
 
-/** Lines that do not do what they say: unknown, misspelt or misplaced keys, keys without effect, keys given twice. */
+/**
+ * Warns about lines that do not do what they say: unknown, misspelled or misplaced keys, keys without effect, and
+ * duplicate keys.
+ */
 final class KeyWarnings {
     private static final String REMOVE = "Remove the line";
     private static final Pattern NUMBERED = Pattern.compile("^(totem\\.interface|nodelist\\.node)\\.\\d+\\.");
     private static final Pattern OF_SUBSYSTEM = Pattern.compile("^logging\\.logger_subsys\\.[^.]+\\.");
 
-    /** Keys that are derived from others, or that clients, other daemons or other models of quorum device read. */
+    /**
+     * Matches keys that are derived from others, or that are read by clients, other daemons or other quorum device
+     * models.
+     */
     private static final Pattern READ_ELSEWHERE = Pattern.compile(
             "(uidgid|resources\\.(system|process)|logging\\.logging_daemon|quorum\\.device\\.(?!net\\.|heuristics\\.)[^.]+)\\..*");
 
-    /** Sections of corosync 1 and 2, and what only corosync does. */
+    /** Matches the sections of corosync 1 and 2, and the features that only corosync has. */
     private static final Pattern OBSOLETE = Pattern.compile(
             "(amf|aisexec|service|event|qb|nozzle|totem\\.interface\\.member)\\..*|compatibility|totem\\.(vsftype|crypto_type|crypto_accept|crypto_compat)|resources\\.watchdog_device");
 
@@ -38,13 +44,13 @@ final class KeyWarnings {
         draft.keys("").stream().filter(key -> !draft.linesOf(key).isEmpty()).forEach(new KeyWarnings(draft)::look);
     }
 
-    /** Whether any program of a cluster reads this key of the map. */
+    /** Returns whether any program in a cluster reads this cmap key. */
     static boolean isKnown(String key) {
         String path = pathOf(key);
         return Keys.find(path) != null || READ_ELSEWHERE.matcher(path).matches();
     }
 
-    /** As {@link Key#path}. */
+    /** Converts a cmap key to the form of {@link Key#path}. */
     private static String pathOf(String key) {
         return OF_SUBSYSTEM.matcher(NUMBERED.matcher(key).replaceFirst("$1.")).replaceFirst("logging.");
     }
@@ -57,13 +63,13 @@ final class KeyWarnings {
             draft.warning(
                     WarningCode.RING_NUMBER.with(),
                     key,
-                    "ringnumber is corosync 2's word and is not read: the section is for link 0",
+                    "ringnumber is a corosync 2 option and is ignored, so this section applies to link 0",
                     "Write linknumber in its place");
         } else if (OBSOLETE.matcher(path).matches()) {
             draft.warning(
                     WarningCode.OBSOLETE_KEY.with(),
                     key,
-                    key + " has no effect: it is of an older corosync, or of a part that Quorate does not have",
+                    key + " has no effect: it belongs to an older corosync, or to a feature that Quorate does not have",
                     REMOVE);
         } else if (!isKnown(key)) {
             draft.warning(
@@ -79,7 +85,7 @@ final class KeyWarnings {
             draft.warning(
                     WarningCode.DUPLICATE_KEY.with(),
                     key,
-                    key + " is given in line " + lines.getFirst() + ", too; the last one counts",
+                    key + " is also set in line " + lines.getFirst() + "; the last value is used",
                     "Remove one of them"
                             + (path.startsWith("totem.interface.")
                                     ? ", or give each interface section its linknumber"
@@ -100,12 +106,12 @@ final class KeyWarnings {
         return Keys.all()
                 .filter(key -> key.name().equals(name))
                 .min(Comparator.comparingInt(key -> Spelling.distance(key.path(), path)))
-                .map(key -> "It belongs into the section " + key.section().path()
+                .map(key -> "It belongs in the section " + key.section().path()
                         + "; check the section's name and the braces")
                 .orElse(
                         meant == null
                                 ? REMOVE + ", unless another program reads it"
-                                : "Write " + meant + ", if that is meant");
+                                : "Write " + meant + ", if you meant that");
     }
 
     private void lookAtValue(String key, Key described) {
@@ -137,9 +143,9 @@ final class KeyWarnings {
             draft.warning(
                     WarningCode.PUNCTUATION_IN_VALUE.with(value),
                     key,
-                    "Quotes, semicolons and comments behind a value are part of it: " + described.name() + " is '"
+                    "Quotes, semicolons and comments after a value become part of it: " + described.name() + " is '"
                             + value + "'",
-                    "Write the value alone");
+                    "Write only the value");
         }
     }
 }

@@ -2,7 +2,10 @@ package org.quorate.config.audit;
 
 import org.quorate.config.error.ConfigurationError;
 
-/** For each kind of error, reports its line and its fix, and changes the draft so that the reader gets further. */
+/**
+ * Reports the line and the fix for each kind of error, and corrects the draft so that the reader can get past the
+ * error.
+ */
 final class Mendings {
     private Mendings() {}
 
@@ -29,7 +32,7 @@ final class Mendings {
                 draft.reject(
                         "totem.transport",
                         summary,
-                        "Write knet, udpu or udp; only knet has several links and encryption");
+                        "Write knet, udpu or udp; only knet supports several links and encryption");
             case INVALID_LINK_MODE -> draft.reject("totem.link_mode", summary, "Write passive, active or rr");
             case VALUE_OUT_OF_RANGE -> TotemMendings.beyondLimit(draft, subject, summary);
             case LINK_NUMBER_TOO_HIGH -> TotemMendings.highLink(draft, subject);
@@ -37,7 +40,9 @@ final class Mendings {
             case UNSUPPORTED_KNET_TRANSPORT -> TotemMendings.knetTransports(draft);
             case TTL_NEEDS_MULTICAST ->
                 draft.reject(
-                        "totem.interface." + subject + ".ttl", summary, "Remove the line: it is for 'transport: udp'");
+                        "totem.interface." + subject + ".ttl",
+                        summary,
+                        "Remove the line: it only applies to 'transport: udp'");
             case LINK_PRIORITY_NEEDS_KNET ->
                 draft.reject(
                         "totem.interface." + subject + ".knet_link_priority",
@@ -69,10 +74,10 @@ final class Mendings {
                         summary,
                         "Write 'wait_for_all: 1'; 'allow_unsafe_auto_tie_breaker: yes' accepts the risk, as corosync does");
             case TIE_BREAKER_WITH_LAST_MAN_STANDING ->
-                draft.reject("quorum.auto_tie_breaker", summary, "Remove the line: an odd number of votes has no tie");
+                draft.reject("quorum.auto_tie_breaker", summary, "Remove the line: an odd number of votes cannot tie");
             case TWO_NODE_WITH_DEVICE ->
-                draft.reject("quorum.two_node", summary, "Remove the line: the device gives the third vote");
-            case OPTION_WITH_DEVICE -> draft.reject(subject, summary, "Remove the line, or the section device");
+                draft.reject("quorum.two_node", summary, "Remove the line: the quorum device provides the third vote");
+            case OPTION_WITH_DEVICE -> draft.reject(subject, summary, "Remove the line, or the device section");
             case EXPECTED_VOTES_WITH_DEVICE ->
                 draft.reject(
                         "quorum.expected_votes",
@@ -80,7 +85,7 @@ final class Mendings {
                         "Remove the line: the expected votes follow from the node list and the device");
             case DEVICE_VOTES_MISSING -> QuorumMendings.deviceVotes(draft);
 
-            // The lenient reading has reported and skipped the parser's errors, and the audit does not reload.
+            // The lenient parser has already reported and skipped the syntax errors, and the audit does not reload.
             case FILE_UNREADABLE,
                     MALFORMED_LINE,
                     PATH_TOO_LONG,

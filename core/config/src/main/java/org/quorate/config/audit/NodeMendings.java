@@ -14,7 +14,7 @@ import org.quorate.config.error.ErrorCode;
 import org.quorate.config.key.TotemKeys;
 import org.quorate.config.reading.AddressPreference;
 
-/** Refusals about the node list. */
+/** Reports errors in the node list, and corrects them in the draft. */
 final class NodeMendings {
     private static final String ADDRESS = "nodelist\\.node\\.\\d+\\.ring\\d+_addr";
     private static final Pattern HOST_NAME = Pattern.compile("(?![\\d.]+$)[\\w.-]+");
@@ -29,7 +29,7 @@ final class NodeMendings {
             draft.keysWith("totem\\.interface\\.\\d+\\.bindnetaddr", text)
                     .forEach(key -> draft.reject(
                             key,
-                            "bindnetaddr '" + text + "' is no address of " + version,
+                            "bindnetaddr '" + text + "' is not an address that matches ip_version " + version,
                             "Remove the line: addresses are taken from the node list"));
             return;
         }
@@ -39,15 +39,15 @@ final class NodeMendings {
             draft.error(
                     TotemKeys.IP_VERSION.path(),
                     "ip_version is " + version + ", but " + text + " in line " + draft.lineOf(key)
-                            + " is of the other family",
-                    "Write 'ip_version: ipv4-6', which takes both, or another address");
+                            + " belongs to the other address family",
+                    "Write 'ip_version: ipv4-6', which accepts both, or use another address");
             draft.set(TotemKeys.IP_VERSION.path(), "ipv4-6");
             return;
         }
         if (HOST_NAME.matcher(text).matches()) {
             draft.machineError(
                     key,
-                    "The name '" + text + "' resolves to no address (ip_version is " + version + ")",
+                    "The name '" + text + "' does not resolve to an address (ip_version is " + version + ")",
                     "Write the address itself, or add the name to /etc/hosts on every node");
         } else {
             draft.error(
@@ -55,12 +55,15 @@ final class NodeMendings {
                     "'" + text + "' is neither an address nor a name",
                     IpAddress.isMalformedNumber(text) && AddressWarnings.hasLeadingZero(text)
                             ? AddressWarnings.DECIMAL_REMEDY
-                            : "Write one address alone: without quotes, prefix length, port or comment");
+                            : "Write a single address, without quotes, prefix length, port or comment");
         }
         draft.machine().assumeAddress(text, isV6);
     }
 
-    /** The family that most nodes have on a link, or that {@code ip_version} demands. */
+    /**
+     * Returns whether a link uses IPv6, according to {@code ip_version} or else to the majority of the nodes on the
+     * link.
+     */
     private static boolean isV6(Draft draft, String addressKey) {
         String version = draft.values().text(TotemKeys.IP_VERSION);
         if (!version.contains("-")) {
@@ -95,7 +98,7 @@ final class NodeMendings {
                 renumber(
                         draft,
                         node,
-                        "nodeid " + id(draft, node) + " is above " + MAX_KNET_ID + ", the highest with knet");
+                        "nodeid " + id(draft, node) + " is above " + MAX_KNET_ID + ", the maximum with knet");
             }
         }
     }
@@ -105,14 +108,14 @@ final class NodeMendings {
                 .filter(node -> draft.text(node + "nodeid").equals(id))
                 .toList();
         if (same.size() < 2) {
-            // made of an address
+            // At least one of the ids was derived from an address.
             draft.nodes().stream()
                     .filter(node -> id(draft, node) == 0)
                     .forEach(node -> renumber(
                             draft,
                             node,
                             "nodeid " + id + " appears twice, and " + draft.title(node)
-                                    + " takes its id from its address"));
+                                    + " derives its id from its address"));
         }
         same.stream()
                 .skip(1)
@@ -128,7 +131,7 @@ final class NodeMendings {
         while (taken.contains((long) free)) {
             free++;
         }
-        draft.error(node + "nodeid", what, "Give the node an id of its own, such as 'nodeid: " + free + "'");
+        draft.error(node + "nodeid", what, "Give the node a unique id, such as 'nodeid: " + free + "'");
         draft.map().set(node + "nodeid", CmapValue.u32(free));
     }
 
@@ -143,7 +146,7 @@ final class NodeMendings {
             draft.error(
                     "",
                     error.summary() + ": there is no node list",
-                    "Add a section 'nodelist' with a section 'node' for each machine, with name, nodeid and ring0_addr");
+                    "Add a nodelist section with a node section for each machine, with name, nodeid and ring0_addr");
             draft.map().set(node + "nodeid", CmapValue.u32(1));
             draft.set(node + "name", "any");
             draft.set(
@@ -154,8 +157,8 @@ final class NodeMendings {
             draft.machineError(
                     "",
                     "This machine, " + draft.machine().hostName()
-                            + ", is not in the node list by its name or an address",
-                    "Correct its name or ring0_addr there. For the file of another machine use --any-machine");
+                            + ", is not in the node list, either by name or by address",
+                    "Correct its name or ring0_addr there. To check the file of another machine, use --any-machine");
         } else {
             draft.nodes().stream()
                     .filter(any -> !draft.has(any + "ring0_addr"))
@@ -164,7 +167,7 @@ final class NodeMendings {
         becomeListed(draft);
     }
 
-    /** Makes the machine the first node that a machine can be. */
+    /** Makes the machine assume the identity of the first node that has a name or an address. */
     static void becomeListed(Draft draft) {
         String name = draft.nodes().stream()
                 .map(draft::nameOf)
@@ -179,7 +182,7 @@ final class NodeMendings {
             if (!draft.has(node + "name")) {
                 draft.error(
                         node + "name",
-                        draft.title(node) + " has no name, which each needs with several links",
+                        draft.title(node) + " has no name; with several links, every node needs one",
                         "Add 'name: HOSTNAME' to its section");
                 draft.set(node + "name", draft.nameOf(node));
             }
@@ -224,7 +227,7 @@ final class NodeMendings {
                 String family = isV6 ? "IPv6" : "IPv4";
                 draft.error(
                         node + key,
-                        key + " of " + draft.title(node) + " is " + address + ", but others have " + family
+                        key + " of " + draft.title(node) + " is " + address + ", but other nodes have " + family
                                 + " on this link",
                         "Write its " + family + " address; for names, ip_version chooses the family");
                 draft.set(node + key, draft.machine().inventAddress(isV6).toString());

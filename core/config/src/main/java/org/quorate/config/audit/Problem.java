@@ -1,21 +1,22 @@
 package org.quorate.config.audit;
 
 /**
- * Something wrong with a configuration.
+ * An error or a warning about a configuration.
  *
- * @param line counted from 1; 0 if it is about the whole file, or about what the file lacks
- * @param key as the map has it; empty if it is about none
+ * @param line the line number, starting at 1; 0 if the problem concerns the whole file, or something that is missing
+ *     from it
+ * @param key the cmap key; empty if the problem does not concern a key
  */
 public record Problem(Kind kind, String file, int line, String key, String what, String remedy) {
-    /** In the order in which they are told. */
+    /** The kinds of problem, in the order in which they are reported. */
     public enum Kind {
         /** No node starts with the file. */
         ERROR,
-        /** No node starts with it on this machine. */
+        /** No node starts with the file on this machine. */
         MACHINE_ERROR,
         /** A node starts, but its quorum device does not. */
         DEVICE_ERROR,
-        /** A node starts, but may not do what was meant. */
+        /** A node starts, but may not behave as intended. */
         WARNING
     }
 
@@ -23,7 +24,7 @@ public record Problem(Kind kind, String file, int line, String key, String what,
         return kind != Kind.WARNING;
     }
 
-    /** {@code FILE:LINE}, as editors take it. */
+    /** Returns the location as {@code FILE:LINE}, the form that editors accept. */
     public String place() {
         return line == 0 ? file : file + ':' + line;
     }

@@ -2,7 +2,10 @@ package org.quorate.config.audit;
 
 import java.util.List;
 
-/** Refusals about the daemon's log and priority, and about the files that it needs on its machine. */
+/**
+ * Reports errors in the daemon's logging and priority settings and in the files that it needs on its machine, and
+ * corrects them in the draft.
+ */
 final class ProcessMendings {
     private static final String LEVELS = "emerg, alert, crit, err, warning, notice, info or debug";
 
@@ -12,7 +15,7 @@ final class ProcessMendings {
         draft.machineError(
                 draft.has("totem.keyfile") ? "totem.keyfile" : "",
                 what,
-                "Copy the cluster's key from another node; for a new cluster 'quorate keygen' makes one");
+                "Copy the cluster's key from another node; for a new cluster, create one with 'quorate keygen'");
         draft.machine().assumePath(path);
     }
 
@@ -20,25 +23,25 @@ final class ProcessMendings {
         draft.machineError(
                 draft.has("system.state_dir") ? "system.state_dir" : "",
                 what,
-                "Make that directory, or name another by system.state_dir");
+                "Create that directory, or set system.state_dir to another one");
         draft.machine().assumePath(path);
     }
 
     static void logFile(Draft draft, String path, String what) {
         draft.keysWith("logging\\.(.*\\.)?logfile", path)
-                .forEach(key -> draft.machineError(key, what, "Make its directory, or name another file"));
+                .forEach(key -> draft.machineError(key, what, "Create its directory, or choose another file"));
         draft.machine().assumePath(path);
     }
 
     static void subsystems(Draft draft, String what) {
         List<String> keys = draft.keys("logging.logger_subsys.");
-        draft.error(keys.getLast(), what, "Name only subsystems that there are, such as TOTEM, KNET or QUORUM");
+        draft.error(keys.getLast(), what, "Use only subsystems that exist, such as TOTEM, KNET or QUORUM");
         keys.forEach(draft.map()::delete);
     }
 
     static void unknownWord(Draft draft, String key) {
         String name = key.substring(key.lastIndexOf('.') + 1);
-        draft.reject(key, "'" + draft.text(key) + "' is no value of " + name, "Write " + words(name));
+        draft.reject(key, "'" + draft.text(key) + "' is not a valid value of " + name, "Write " + words(name));
     }
 
     private static String words(String name) {

@@ -2,7 +2,10 @@ package org.quorate.config.audit;
 
 import org.quorate.config.cmap.CmapValue;
 
-/** Refusals about the section {@code quorum}: the reader's, and those of votequorum when it starts. */
+/**
+ * Reports errors in the {@code quorum} section, and corrects them in the draft. They come from the reader, or from
+ * votequorum when it starts.
+ */
 final class QuorumMendings {
     private QuorumMendings() {}
 
@@ -15,7 +18,7 @@ final class QuorumMendings {
         draft.error(
                 "quorum.device.votes",
                 "The device has no votes, and not every node has one vote",
-                "Add 'votes: 1' to the section device, or remove quorum_votes from the nodes");
+                "Add 'votes: 1' to the device section, or remove quorum_votes from the nodes");
         draft.map().set("quorum.device.votes", CmapValue.u32(1));
     }
 }

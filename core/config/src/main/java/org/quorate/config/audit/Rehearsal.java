@@ -6,15 +6,26 @@ import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationResult;
 
-/** The rest of a start, behind the reading: what the daemon and its services make of a configuration. */
+/**
+ * A dry run of the startup steps that follow reading the file. It shows how the daemon and its services react to a
+ * configuration.
+ */
 @FunctionalInterface
 public interface Rehearsal {
-    /** For who needs a configuration's values, and starts nothing with it. */
+    /** Skips the dry run. It is for callers that only need the values of a configuration and start nothing with it. */
     Rehearsal NONE = _ -> new Outcome(null, List.of());
 
-    /** @param refusal why the start would fail; {@code null} if the node would run */
+    /**
+     * The result of a dry run.
+     *
+     * @param refusal why the start would fail, or {@code null} if the node would run
+     */
     record Outcome(@Nullable ConfigurationError refusal, List<ConfigurationNotice> warnings) {}
 
-    /** @param accepted its map may be changed */
+    /**
+     * Performs the dry run.
+     *
+     * @param accepted the configuration; its map may be modified
+     */
     Outcome of(ConfigurationResult.Accepted accepted);
 }

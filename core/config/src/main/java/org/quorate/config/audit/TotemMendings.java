@@ -10,11 +10,13 @@ import org.quorate.config.key.Key;
 import org.quorate.config.key.Keys;
 import org.quorate.config.key.TotemKeys;
 
-/** Refusals about the section {@code totem}: transport, crypto, links, timeouts. */
+/**
+ * Reports errors in the {@code totem} section (transport, crypto, links and timeouts), and corrects them in the draft.
+ */
 final class TotemMendings {
     private static final String INTERFACE = "totem.interface.";
 
-    /** Those from which other timeouts are derived, the nearest first. */
+    /** The keys from which other timeouts are derived, with the most direct source first. */
     private static final List<Key> SOURCES = List.of(
             TotemKeys.TOKEN_RETRANSMIT_MS,
             TotemKeys.RETRANSMITS_BEFORE_LOSS,
@@ -27,8 +29,8 @@ final class TotemMendings {
     static void version(Draft draft) {
         draft.error(
                 "totem.version",
-                "The section totem has no 'version: 2'",
-                "Write that line; it is the version of the format, and config_version that of the content");
+                "The totem section has no 'version: 2'",
+                "Add that line. It is the version of the file format; config_version is the version of the content");
         draft.map().set("totem.version", CmapValue.u32(2));
     }
 
@@ -44,7 +46,7 @@ final class TotemMendings {
         draft.error(
                 "totem.key",
                 what,
-                "Give it 127 characters or more; better remove the line, and make a key file with 'quorate keygen'");
+                "Use at least 127 characters or, preferably, remove the line and create a key file with 'quorate keygen'");
         draft.set("totem.key", "k".repeat(128));
     }
 
@@ -75,7 +77,7 @@ final class TotemMendings {
     static void severalLinks(Draft draft, String count) {
         draft.error(
                 "totem.transport",
-                "Only knet has more than one link, and there are " + count,
+                "Only knet supports more than one link, but the file has " + count,
                 "Write 'transport: knet', or remove the addresses and interface sections of all links but one");
         draft.set("totem.transport", "knet");
     }
@@ -97,7 +99,7 @@ final class TotemMendings {
         draft.error(
                 section + "mcastaddr",
                 what + " for link " + link,
-                "Write a mcastaddr of the nodes' family, such as 239.192.0.1 or ff15::1; without one it is made of totem.cluster_name");
+                "Write a mcastaddr of the nodes' family, such as 239.192.0.1 or ff15::1; by default it is derived from totem.cluster_name");
         draft.set(section + "broadcast", "yes");
     }
 
@@ -107,7 +109,7 @@ final class TotemMendings {
                 .filter(key -> draft.values().given(key) != null)
                 .toList();
         given.stream()
-                .filter(key -> isMendedWithout(draft, key, limited))
+                .filter(key -> isValidWithout(draft, key, limited))
                 .findFirst()
                 .or(() -> given.stream().findFirst())
                 .ifPresent(cause -> {
@@ -121,7 +123,7 @@ final class TotemMendings {
                 });
     }
 
-    private static boolean isMendedWithout(Draft draft, Key cause, Key limited) {
+    private static boolean isValidWithout(Draft draft, Key cause, Key limited) {
         Cmap without = Draft.copyOf(draft.map());
         without.delete(cause.path());
         return EffectiveValue.valuesOf(without).violations(limited).isEmpty();

@@ -10,11 +10,16 @@ import org.quorate.config.key.EffectiveValue;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.QuorumKeys;
 
-/** What a valid configuration comes to, under names that do not depend on the order of its nodes. */
+/** Collects the effective values of a valid configuration, under names that do not depend on the order of its nodes. */
 final class ValuesInEffect {
     private static final Pattern OF_NODE = Pattern.compile("(nodelist\\.node\\.\\d+\\.)(.*)");
 
-    /** @param described {@code null} for a key that only another program, or only a part of the log, reads */
+    /**
+     * One effective value.
+     *
+     * @param described the key's description, or {@code null} for a key that only another program or only one log
+     *     subsystem reads
+     */
     record Value(String text, @Nullable Key described) {}
 
     private final ConfigurationAudit audit;
@@ -24,7 +29,7 @@ final class ValuesInEffect {
         this.audit = audit;
     }
 
-    /** In the order of the manual. Secrets are in it. */
+    /** Returns the values in the order of the manual. The result includes secrets. */
     static Map<String, Value> of(ConfigurationAudit audit) {
         ValuesInEffect all = new ValuesInEffect(audit);
         Draft draft = audit.draft();
@@ -60,7 +65,7 @@ final class ValuesInEffect {
         return node.matches() ? "nodelist.node[" + asRead(node.group(1) + "nodeid") + "]." + node.group(2) : key;
     }
 
-    /** The reader adds node ids and multicast addresses that it has made. */
+    /** Returns a value as the reader left it. The reader adds the node ids and multicast addresses that it derives. */
     private String asRead(String key) {
         CmapValue value = audit.accepted().map().get(key);
         return value == null ? "" : value.text();

@@ -6,10 +6,10 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.QuorumKeys;
 
 /**
- * The votes that a configuration hands out.
+ * The votes that a configuration assigns.
  *
- * @param ofNodes in the order of the file
- * @param ofDevice 0 without one
+ * @param ofNodes the votes of each node, in file order
+ * @param ofDevice the votes of the quorum device, or 0 if there is none
  */
 record Votes(List<Long> ofNodes, long ofDevice) {
     static Votes of(Draft draft) {

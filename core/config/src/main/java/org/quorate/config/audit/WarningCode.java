@@ -38,7 +38,12 @@ enum WarningCode {
     UNUSUAL_ADDRESS,
     OF_DAEMON;
 
-    /** @param values what distinguishes warnings of this kind; never a line number or a position in the node list */
+    /**
+     * Creates a warning of this kind.
+     *
+     * @param values the values that distinguish warnings of this kind; never a line number or a position in the node
+     *     list
+     */
     Warning with(Object... values) {
         return new Warning(this, List.of(values));
     }

@@ -1,4 +1,7 @@
-/** For people: all that is wrong with a corosync.conf, and what another one would change. The daemon's own reader is the judge. */
+/**
+ * Checks a corosync.conf for operators: reports everything that is wrong with it, and what another file would change.
+ * The daemon's own reader decides what is valid.
+ */
 @NullMarked
 package org.quorate.config.audit;
 

@@ -1,15 +1,16 @@
 package org.quorate.config.cmap;
 
-/** Who may connect to the daemon besides root (spec 50 §4.6). */
+/** Decides who may connect to the daemon besides root (spec 50 §4.6). */
 public final class ClientAccess {
     private ClientAccess() {}
 
     /**
-     * Whether a client with these effective ids may connect: root's uid or gid, or one that {@code uidgid.config.*} (from the files)
-     * or {@code uidgid.*} (set at run time) allows. Others get EACCES and the line {@code Denied connection attempt from uid:gid}.
+     * Returns whether a client with these effective ids may connect. It needs root's uid or gid, or an id that is
+     * allowed by {@code uidgid.config.*} (from the files) or {@code uidgid.*} (set at run time). Other clients get
+     * EACCES, and the daemon logs {@code Denied connection attempt from uid:gid}.
      *
-     * @param euid unsigned
-     * @param egid unsigned
+     * @param euid the unsigned effective user id
+     * @param egid the unsigned effective group id
      */
     public static boolean isAllowed(Cmap map, int euid, int egid) {
         return euid == 0

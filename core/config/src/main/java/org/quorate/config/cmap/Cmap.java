@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
 
 /**
- * The configuration map of a node (icmap, spec 50 §9 and §12): typed values under dotted keys, iterated in byte order of the
- * key, with trackers told of every change. Belongs to the node's thread. Read-only rules bind clients only: methods here are the
- * daemon's own and always allowed; ask {@link #isReadOnly} before acting for a client.
+ * The configuration map of a node (icmap, spec 50 §9 and §12). It holds typed values under dotted keys, iterates them
+ * in byte order of the key, and notifies trackers of every change. It is confined to the node's thread. The read-only
+ * rules only apply to clients: the methods of this class are for the daemon and do not enforce them, so check
+ * {@link #isReadOnly} before acting for a client.
  */
 public final class Cmap {
     private static final int MIN_KEY = 3;
@@ -23,24 +24,26 @@ public final class Cmap {
     private final List<Tracking> trackings = new ArrayList<>();
     private final ReadOnlyKeys readOnly = new ReadOnlyKeys();
 
-    /** What happened to a key. */
+    /** The kinds of change to a key. */
     public enum Event {
         DELETED,
         MODIFIED,
         ADDED
     }
 
-    /** Told of changes, after they are in the map, in the order they were made. */
+    /** Is notified of each change after it has been applied to the map, in the order of the changes. */
     @FunctionalInterface
     public interface Tracker {
         /**
-         * @param newValue {@code null} when deleted
-         * @param oldValue {@code null} when added
+         * Handles one change.
+         *
+         * @param newValue the new value, or {@code null} if the key was deleted
+         * @param oldValue the old value, or {@code null} if the key was added
          */
         void onChange(Event event, String key, @Nullable CmapValue newValue, @Nullable CmapValue oldValue);
     }
 
-    /** Handle of a registered tracker. */
+    /** The handle of a registered tracker. */
     public final class Tracking {
         private final String key;
         private final boolean prefix;
@@ -62,7 +65,10 @@ public final class Cmap {
         }
     }
 
-    /** {@link StatusCode#OK}, or {@link StatusCode#NAME_TOO_LONG} for a key with a wrong length or character. */
+    /**
+     * Returns {@link StatusCode#OK} for a valid key, or {@link StatusCode#NAME_TOO_LONG} if its length or one of its
+     * characters is invalid.
+     */
     public static StatusCode checkKey(String key) {
         int length = key.getBytes(StandardCharsets.UTF_8).length;
         if (length < MIN_KEY || length > MAX_KEY) {
@@ -89,22 +95,23 @@ public final class Cmap {
         return values.get(key);
     }
 
-    /** The string under the key, or {@code null} if absent or of another type. */
+    /** Returns the string stored under the key, or {@code null} if the key is absent or has another type. */
     public @Nullable String getString(String key) {
         CmapValue value = values.get(key);
         return value != null && value.type() == CmapType.STRING ? value.asString() : null;
     }
 
-    /** The number under the key when it has exactly this integer type, else the default. */
+    /** Returns the number stored under the key if it has exactly this integer type, otherwise the default. */
     public long getInteger(String key, CmapType type, long defaultValue) {
         CmapValue value = values.get(key);
         return value != null && value.type() == type ? value.asLong() : defaultValue;
     }
 
     /**
-     * Stores a value. Storing an equal value changes and notifies nothing.
+     * Stores a value. Storing an equal value changes nothing and notifies no tracker.
      *
-     * @return {@link StatusCode#OK}, {@link StatusCode#NAME_TOO_LONG} or {@link StatusCode#INVALID_PARAM} (too long a value)
+     * @return {@link StatusCode#OK}, {@link StatusCode#NAME_TOO_LONG}, or {@link StatusCode#INVALID_PARAM} if the value
+     *     is too long
      */
     public StatusCode set(String key, CmapValue value) {
         StatusCode keyStatus = checkKey(key);
@@ -124,7 +131,7 @@ public final class Cmap {
         return StatusCode.OK;
     }
 
-    /** Removes a key: {@link StatusCode#OK} or {@link StatusCode#NOT_EXIST}. */
+    /** Removes a key. Returns {@link StatusCode#OK} or {@link StatusCode#NOT_EXIST}. */
     public StatusCode delete(String key) {
         CmapValue old = values.remove(key);
         if (old == null) {
@@ -150,7 +157,10 @@ public final class Cmap {
         return set(key, CmapValue.ofInteger(old.type(), old.asLong() + delta));
     }
 
-    /** A snapshot of the entries whose key starts with the prefix (empty: all), ascending. */
+    /**
+     * Returns a snapshot of the entries whose keys start with the prefix, in ascending order. An empty prefix matches
+     * all keys.
+     */
     public SortedMap<String, CmapValue> withPrefix(String prefix) {
         SortedMap<String, CmapValue> found = new TreeMap<>();
         for (var entry : values.tailMap(prefix, true).entrySet()) {
@@ -165,7 +175,7 @@ public final class Cmap {
     /**
      * Registers a tracker.
      *
-     * @param key exact key, or with {@code prefix} what keys begin with (empty: everything)
+     * @param key the exact key, or the start of the keys if {@code prefix} is set; an empty prefix matches all keys
      */
     public Tracking track(String key, boolean prefix, Tracker tracker) {
         Tracking tracking = new Tracking(key, prefix, tracker);
@@ -173,7 +183,7 @@ public final class Cmap {
         return tracking;
     }
 
-    /** Whether clients may not set or delete the key, existing or not. */
+    /** Returns whether clients are forbidden to set or delete the key, whether or not it exists. */
     public boolean isReadOnly(String key) {
         return readOnly.contains(key);
     }

@@ -1,6 +1,6 @@
 package org.quorate.config.cmap;
 
-/** Types of a value in the map, with the numbers used on the wire and the words of corosync-cmapctl (spec 50 §9, §16). */
+/** The types of cmap values, with their numbers on the wire and their names in corosync-cmapctl (spec 50 §9, §16). */
 public enum CmapType {
     I8(1, 1, "i8"),
     U8(2, 1, "u8"),
@@ -29,12 +29,12 @@ public enum CmapType {
         return number;
     }
 
-    /** Size of a numeric value; 0 for strings and binary. */
+    /** Returns the size of a numeric value in bytes, or 0 for strings and binary values. */
     public int bytes() {
         return bytes;
     }
 
-    /** As corosync-cmapctl prints it. */
+    /** Returns the name that corosync-cmapctl prints for the type. */
     public String word() {
         return word;
     }
@@ -44,6 +44,8 @@ public enum CmapType {
     }
 
     /**
+     * Returns the type with this wire number.
+     *
      * @throws IllegalArgumentException if no type has the number
      */
     public static CmapType ofNumber(int number) {

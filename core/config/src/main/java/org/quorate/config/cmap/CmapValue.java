@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
 /**
- * One immutable value of the map: a type and its bytes in little endian. Strings are kept with their terminating NUL, which
- * counts in the length, as clients see it.
+ * An immutable cmap value: a type and its bytes in little-endian order. Strings are stored as clients see them, with a
+ * terminating NUL that counts toward the length.
  */
 public final class CmapValue {
-    /** Longest value accepted, in bytes (spec 50 §9). */
+    /** The maximum length of a value, in bytes (spec 50 §9). */
     public static final int MAX_BYTES = 16384;
 
     private final CmapType type;
@@ -24,8 +24,10 @@ public final class CmapValue {
     }
 
     /**
-     * @param bytes numeric types: exactly their size, little endian; copied
-     * @throws IllegalArgumentException if a numeric length does not fit the type
+     * Creates a value from a copy of the bytes.
+     *
+     * @param bytes the content; for a numeric type, exactly its size in little-endian order
+     * @throws IllegalArgumentException if the length does not match the numeric type
      */
     public static CmapValue ofBytes(CmapType type, byte[] bytes) {
         if (type.bytes() != 0 && type.bytes() != bytes.length) {
@@ -46,7 +48,7 @@ public final class CmapValue {
         return ofInteger(CmapType.I32, value);
     }
 
-    /** The int is taken as unsigned. */
+    /** Creates a u32 value. The int is interpreted as unsigned. */
     public static CmapValue u32(int value) {
         return ofInteger(CmapType.U32, value);
     }
@@ -68,7 +70,9 @@ public final class CmapValue {
         return new CmapValue(CmapType.STRING, Arrays.copyOf(utf8, utf8.length + 1));
     }
 
-    /** The low bits of {@code value} as this integer (or raw floating) type. */
+    /**
+     * Creates a value of an integer type, or the raw bits of a floating-point type, from the low bits of {@code value}.
+     */
     public static CmapValue ofInteger(CmapType type, long value) {
         byte[] bytes = new byte[type.bytes()];
         for (int i = 0; i < bytes.length; i++) {
@@ -81,18 +85,18 @@ public final class CmapValue {
         return type;
     }
 
-    /** Length in bytes, the NUL of a string included. */
+    /** Returns the length in bytes, including the NUL of a string. */
     public int length() {
         return bytes.length;
     }
 
-    /** A copy of the bytes. */
+    /** Returns a copy of the bytes. */
     public byte[] toBytes() {
         return bytes.clone();
     }
 
     /**
-     * The number, sign- or zero-extended to 64 bit.
+     * Returns the number, sign- or zero-extended to 64 bits.
      *
      * @throws IllegalStateException unless {@link CmapType#isInteger()}
      */
@@ -109,7 +113,7 @@ public final class CmapValue {
         };
     }
 
-    /** The text of a string value without its NUL. */
+    /** Returns the text of a string value without its NUL. */
     public String asString() {
         if (type != CmapType.STRING) {
             throw new IllegalStateException(type.word() + " is not a string");
@@ -121,7 +125,7 @@ public final class CmapValue {
         return new String(bytes, 0, end, StandardCharsets.UTF_8);
     }
 
-    /** The value as corosync-cmapctl prints it; empty for binary. */
+    /** Returns the value as corosync-cmapctl prints it, or an empty string for a binary value. */
     public String text() {
         return switch (type) {
             case U64 -> Long.toUnsignedString(asLong());
@@ -133,7 +137,10 @@ public final class CmapValue {
         };
     }
 
-    /** As C's {@code %f}: every digit of the binary value, where Java's formatter pads the shortest decimal with zeros. */
+    /**
+     * Formats like C's {@code %f}, which prints every digit of the binary value. Java's formatter pads the shortest
+     * decimal with zeros instead.
+     */
     private static String fixedPoint(double value) {
         if (!Double.isFinite(value)) {
             return Double.isNaN(value) ? "nan" : value > 0 ? "inf" : "-inf";

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Which keys clients may not write (spec 50 §9, spec 30 §7.3). */
+/** The set of keys that clients may not write (spec 50 §9, spec 30 §7.3). */
 final class ReadOnlyKeys {
     private static final List<String> PREFIXES = List.of(
             "internal_configuration.",

@@ -3,9 +3,10 @@ package org.quorate.config.error;
 import java.io.Serializable;
 
 /**
- * The reason why a configuration is refused.
+ * The reason why a configuration is rejected.
  *
- * @param subject the value that the error is about, as documented for each {@link ErrorCode}; empty if the code names none
+ * @param subject the value that the error is about, as documented for each {@link ErrorCode}; empty if the code names
+ *     none
  * @param summary the part of the text that says what is wrong, without context and advice
  * @param text the complete line for the log, which equals corosync's wherever corosync has the same error
  */

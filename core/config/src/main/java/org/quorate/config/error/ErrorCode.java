@@ -16,7 +16,7 @@ public enum ErrorCode {
     KEY_NOT_ALLOWED,
     /** A section lacks the key that names it. */
     SECTION_INCOMPLETE,
-    /** A value is not of the type of its key, or is not one of its words. */
+    /** A value does not have the type of its key, or is not one of its allowed values. */
     INVALID_VALUE,
     /** The user or group of a {@code uidgid} section cannot be looked up. */
     UNKNOWN_ACCOUNT,
@@ -25,15 +25,15 @@ public enum ErrorCode {
 
     // ---- the process and its machine
 
-    /** A key of the section {@code logging} has an unknown word. The subject is the key as the map has it. */
+    /** A key of the {@code logging} section has an unknown value. The subject is the cmap key. */
     INVALID_LOGGING_VALUE,
-    /** There are too many {@code logger_subsys} sections, or one has too long a name. */
+    /** There are too many {@code logger_subsys} sections, or the name of one is too long. */
     INVALID_LOG_SUBSYSTEM,
     /** A log file cannot be opened. The subject is its path. */
     LOG_FILE_UNUSABLE,
     /** The state directory cannot be entered. The subject is its path. */
     STATE_DIRECTORY_UNUSABLE,
-    /** {@code system.priority} is no nice value. */
+    /** {@code system.priority} is not a valid nice value. */
     INVALID_PRIORITY,
 
     // ---- encryption
@@ -57,7 +57,7 @@ public enum ErrorCode {
     INVALID_TRANSPORT,
     /** {@code totem.link_mode} is unknown. */
     INVALID_LINK_MODE,
-    /** A given or derived value is beyond its limits. The subject is the path of its key. */
+    /** A configured or derived value is out of range. The subject is the path of its key. */
     VALUE_OUT_OF_RANGE,
     /** A link has a number above 7. The subject is that number. */
     LINK_NUMBER_TOO_HIGH,
@@ -71,9 +71,12 @@ public enum ErrorCode {
     TTL_NEEDS_MULTICAST,
     /** A link has a priority without the transport knet. The subject is its number. */
     LINK_PRIORITY_NEEDS_KNET,
-    /** A {@code mcastaddr} resolves to no address. The subject is its configured text. */
+    /** A {@code mcastaddr} does not resolve. The subject is its configured text. */
     UNRESOLVED_MULTICAST_ADDRESS,
-    /** The multicast address of a link is missing, of the wrong family, or no group. The subject is the link's number. */
+    /**
+     * The multicast address of a link is missing, of the wrong family, or not a multicast address. The subject is the
+     * link's number.
+     */
     INVALID_MULTICAST_ADDRESS,
 
     // ---- the node list
@@ -84,7 +87,7 @@ public enum ErrorCode {
     LOCAL_NODE_NOT_LISTED,
     /** This machine is in the node list, but has no address there. */
     LOCAL_NODE_WITHOUT_ADDRESS,
-    /** A node's address or a {@code bindnetaddr} resolves to no address. The subject is its configured text. */
+    /** A node's address or a {@code bindnetaddr} does not resolve. The subject is its configured text. */
     UNRESOLVED_ADDRESS,
     /** A node has no id, and none can be derived from its address. */
     NODE_ID_MISSING,
@@ -109,7 +112,7 @@ public enum ErrorCode {
     UNSAFE_TWO_NODE,
     /** {@code auto_tie_breaker_node} is a list, and {@code wait_for_all} is not set. */
     UNSAFE_TIE_BREAKER_LIST,
-    /** Both options are set in a cluster with an odd number of votes. */
+    /** {@code auto_tie_breaker} and {@code last_man_standing} are both set in a cluster with an odd number of votes. */
     TIE_BREAKER_WITH_LAST_MAN_STANDING,
     /** {@code two_node} is set together with a quorum device. */
     TWO_NODE_WITH_DEVICE,

@@ -1,4 +1,4 @@
-/** Errors of a configuration as data. Logic depends on their codes and subjects, so their wording is free to change. */
+/** Configuration errors as data. Code depends only on their codes and subjects, so their wording is free to change. */
 @NullMarked
 package org.quorate.config.error;
 

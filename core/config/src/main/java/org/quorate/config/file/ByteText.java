@@ -6,8 +6,8 @@ import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * Configuration files are bytes: lengths count bytes and values keep theirs, whatever the encoding. Inside this package text is
- * therefore one char a byte; only what people read is decoded as UTF-8.
+ * Handles configuration text as bytes. Lengths count bytes and values keep their bytes, whatever the encoding, so
+ * strings in this package hold one char per byte. Only text that is shown to people is decoded as UTF-8.
  */
 final class ByteText {
     private ByteText() {}
@@ -38,7 +38,7 @@ final class ByteText {
         return c == ' ' || c == '\t';
     }
 
-    /** Without leading blanks. */
+    /** Removes leading spaces and tabs. */
     static String stripLeading(String text) {
         int start = 0;
         while (start < text.length() && isBlank(text.charAt(start))) {
@@ -47,7 +47,7 @@ final class ByteText {
         return text.substring(start);
     }
 
-    /** Without trailing blanks. */
+    /** Removes trailing spaces and tabs. */
     static String stripTrailing(String text) {
         int end = text.length();
         while (end > 0 && isBlank(text.charAt(end - 1))) {
@@ -60,7 +60,10 @@ final class ByteText {
         return stripTrailing(stripLeading(text));
     }
 
-    /** A section or key name: without leading blanks and without any mix of trailing blanks, colons and braces. */
+    /**
+     * Cleans up a section or key name: removes leading spaces and tabs, and any mix of trailing spaces, tabs, colons
+     * and opening braces.
+     */
     static String stripName(String text) {
         int end = text.length();
         while (end > 0

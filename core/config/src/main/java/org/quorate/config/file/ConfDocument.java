@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.config.error.ErrorCode;
 
 /**
- * A corosync.conf to be edited: comments, order, indentation, line ends and unknown keys are kept byte for byte, only what an edit
- * touches changes. Knows the grammar, not the meaning: use {@code org.quorate.config.reading} to check a result.
+ * An editable corosync.conf. Comments, order, indentation, line endings and unknown keys are preserved byte for byte,
+ * and only what an edit touches changes. This class knows the grammar but not the meaning, so use
+ * {@code org.quorate.config.reading} to validate the result.
  */
 public final class ConfDocument {
     private static final String INDENT = "    ";
@@ -25,8 +26,8 @@ public final class ConfDocument {
     /**
      * Parses a file.
      *
-     * @param file name for errors
-     * @throws ConfSyntaxException if a line breaks the grammar
+     * @param file the file name, for error messages
+     * @throws ConfSyntaxException if a line violates the grammar
      */
     public static ConfDocument parse(String file, byte[] content) throws ConfSyntaxException {
         Section root = new Section("", "", "");
@@ -49,21 +50,21 @@ public final class ConfDocument {
         return new ConfDocument(root);
     }
 
-    /** The file without any section around it. */
+    /** Returns the top level of the file, outside any section. */
     public Section root() {
         return root;
     }
 
-    /** The file as it is to be written. */
+    /** Returns the content of the file, ready to be written. */
     public byte[] toBytes() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         root.write(bytes);
         return bytes.toByteArray();
     }
 
-    /** Something in a section, in the order of the file. */
+    /** An element of a section: a comment, an entry or a subsection. Elements are kept in file order. */
     public sealed interface Item {
-        /** Appends its lines. */
+        /** Appends the lines of this element. */
         void write(ByteArrayOutputStream bytes);
     }
 
@@ -80,7 +81,7 @@ public final class ConfDocument {
             this.raw = raw;
         }
 
-        /** The line without blanks around it. */
+        /** Returns the line without surrounding whitespace. */
         public String text() {
             return ByteText.display(raw).strip();
         }
@@ -112,9 +113,9 @@ public final class ConfDocument {
         }
 
         /**
-         * Replaces the value; indentation and spacing stay.
+         * Replaces the value and preserves indentation and spacing.
          *
-         * @throws IllegalArgumentException if the line could not be read back
+         * @throws IllegalArgumentException if the resulting line could not be parsed back
          */
         public void setValue(String newValue) {
             String text = ByteText.of(newValue);
@@ -135,14 +136,17 @@ public final class ConfDocument {
         }
     }
 
-    /** A section with what is in it. */
+    /** A section and its contents. */
     public static final class Section implements Item {
         private final String name;
         private String header;
         private String footer;
         private final List<Item> items = new ArrayList<>();
 
-        /** By which a first line in it is indented further: as in the section around it. */
+        /**
+         * The extra indentation of the first line that is added to this section. It is the same as in the enclosing
+         * section.
+         */
         private String step = INDENT;
 
         private Section(String name, String header, String footer) {
@@ -151,17 +155,17 @@ public final class ConfDocument {
             this.footer = footer;
         }
 
-        /** Empty for the root. */
+        /** Returns the name of the section, which is empty for the root. */
         public String name() {
             return ByteText.display(name);
         }
 
-        /** A view of the content. */
+        /** Returns a read-only view of the contents. */
         public List<Item> items() {
             return Collections.unmodifiableList(items);
         }
 
-        /** The sections of this name directly inside. */
+        /** Returns the direct subsections with this name. */
         public List<Section> sections(String wanted) {
             List<Section> found = new ArrayList<>();
             for (Item item : items) {
@@ -172,13 +176,13 @@ public final class ConfDocument {
             return found;
         }
 
-        /** The first section of this name directly inside, or {@code null}. */
+        /** Returns the first direct subsection with this name, or {@code null}. */
         public @Nullable Section section(String wanted) {
             List<Section> found = sections(wanted);
             return found.isEmpty() ? null : found.getFirst();
         }
 
-        /** The entry of this key that counts, which is the last, or {@code null}. */
+        /** Returns the last entry of this key, which is the one that takes effect, or {@code null}. */
         public @Nullable Entry entry(String key) {
             Entry found = null;
             for (Item item : items) {
@@ -189,16 +193,16 @@ public final class ConfDocument {
             return found;
         }
 
-        /** The value of this key, or {@code null}. */
+        /** Returns the value of this key, or {@code null}. */
         public @Nullable String value(String key) {
             Entry entry = entry(key);
             return entry == null ? null : entry.value();
         }
 
         /**
-         * Sets a key where it is, or adds it after the last key.
+         * Updates a key in place, or adds it after the last key.
          *
-         * @throws IllegalArgumentException if the line could not be read back
+         * @throws IllegalArgumentException if the resulting line could not be parsed back
          */
         public void set(String key, String value) {
             Entry present = entry(key);
@@ -230,13 +234,13 @@ public final class ConfDocument {
             return section;
         }
 
-        /** Removes all entries of a key; whether there was one. */
+        /** Removes all entries of a key, and returns whether there were any. */
         public boolean remove(String key) {
             return items.removeIf(
                     item -> item instanceof Entry entry && entry.key().equals(key));
         }
 
-        /** Removes one item; whether it was here. */
+        /** Removes one item, and returns whether this section contained it. */
         public boolean remove(Item item) {
             return items.removeIf(present -> present == item);
         }
@@ -248,7 +252,7 @@ public final class ConfDocument {
             items.add(at, item);
         }
 
-        /** The last line of a file may have no end, which it needs once something follows. */
+        /** Adds a missing newline. The last line of a file may lack one, but needs it once another line follows. */
         private static void endLine(Item item) {
             switch (item) {
                 case Comment comment -> comment.raw = ended(comment.raw);

@@ -4,28 +4,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One line of a configuration file, classified (spec 50 §3.1).
+ * One classified line of a configuration file (spec 50 §3.1).
  *
- * @param number counted from 1
- * @param raw the bytes of the line with its line end, one char a byte
- * @param name of the section or key; the reason for {@link Kind#BROKEN}
- * @param value of a key
+ * @param number the line number, starting at 1
+ * @param raw the bytes of the line including its newline, one char per byte
+ * @param name the name of the section or key; for {@link Kind#BROKEN}, the error text
+ * @param value the value of a key
  */
 record ConfLine(int number, String raw, Kind kind, String name, String value) {
-    /** Bytes of a line with its line end. */
+    /** The maximum length of a line including its newline, in bytes. */
     static final int MAX_BYTES = 511;
 
     enum Kind {
-        /** Empty or a comment. */
+        /** An empty line or a comment. */
         NOTHING,
         OPEN,
         KEY,
         CLOSE,
-        /** Ends the parse. */
+        /** A syntax error, which ends the parse. */
         BROKEN
     }
 
-    /** The lines of a file; after a {@link Kind#BROKEN} one, or at the end, there are no more. Braces match unless broken. */
+    /**
+     * Splits a file into lines, stopping after the first {@link Kind#BROKEN} one. If no line is broken, the braces
+     * match.
+     */
     static List<ConfLine> split(byte[] content) {
         List<ConfLine> lines = new ArrayList<>();
         int depth = 0;
@@ -63,12 +66,16 @@ record ConfLine(int number, String raw, Kind kind, String name, String value) {
         return limit;
     }
 
-    /** @param raw with its line end, at most {@link #MAX_BYTES} */
+    /**
+     * Classifies one line.
+     *
+     * @param raw the line including its newline, at most {@link #MAX_BYTES} bytes
+     */
     static ConfLine read(int number, String raw) {
         boolean ended = raw.endsWith("\n");
         boolean endOfFile = !ended && raw.length() < MAX_BYTES;
         int nul = raw.indexOf('\0');
-        // A NUL hides the line end from the original, which then takes the line for too long.
+        // A NUL hides the newline from corosync, which then reports the line as too long.
         if (nul >= 0 ? !endOfFile : !ended && !endOfFile) {
             return new ConfLine(number, raw, Kind.BROKEN, "Line too long", "");
         }

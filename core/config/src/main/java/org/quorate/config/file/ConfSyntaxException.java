@@ -4,11 +4,14 @@ import java.nio.charset.StandardCharsets;
 import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.error.ErrorCode;
 
-/** A configuration file that cannot be stored; the message is the parser's exact text (spec 50 §3.2). */
+/**
+ * Thrown if a configuration file cannot be parsed into the map. The message is the exact text of corosync's parser
+ * (spec 50 §3.2).
+ */
 public final class ConfSyntaxException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** The original formats into a buffer of this many bytes, NUL included. */
+    /** The size of the buffer into which corosync formats the message, in bytes, including the NUL. */
     private static final int MESSAGE_BUFFER = 384;
 
     private final int line;
@@ -37,17 +40,17 @@ public final class ConfSyntaxException extends Exception {
                 0);
     }
 
-    /** The text of the error. */
+    /** Returns the text of the error. */
     public String text() {
         return error.text();
     }
 
-    /** The error with its code. Its summary does not name the file and the line. */
+    /** Returns the error with its code. Its summary does not name the file and the line. */
     public ConfigurationError error() {
         return error;
     }
 
-    /** Line number counted from 1; 0 if the file could not be read. */
+    /** Returns the line number, starting at 1, or 0 if the file could not be read. */
     public int line() {
         return line;
     }

@@ -5,16 +5,16 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.host.FileRead;
 import org.quorate.config.host.HostEnvironment;
 
-/** A corosync.conf and the {@code uidgid.d} beside it, stored in one map (spec 50 §1, §3). */
+/** Loads a corosync.conf and the {@code uidgid.d} directory next to it into one map (spec 50 §1, §3). */
 public final class ConfigurationFiles {
     private ConfigurationFiles() {}
 
     /**
-     * Reads and stores the files.
+     * Reads the files into a map.
      *
-     * @param path of the main file
-     * @return a new map with what they configure
-     * @throws ConfSyntaxException if one cannot be read or stored
+     * @param path the path of the main file
+     * @return a new map with the keys that the files configure
+     * @throws ConfSyntaxException if a file cannot be read or parsed
      */
     public static Cmap load(String path, HostEnvironment host) throws ConfSyntaxException {
         Cmap map = new Cmap();
@@ -39,7 +39,7 @@ public final class ConfigurationFiles {
             case FileRead.Content content -> content.bytes();
             case FileRead.NotOpened failed ->
                 throw ConfSyntaxException.unreadable(path, failed.error().text());
-            // The original reads lines until it gets none, so a directory is an empty file.
+            // corosync reads lines until it gets none, so it treats a directory as an empty file.
             case FileRead.NotRead _ -> new byte[0];
         };
     }

@@ -17,9 +17,9 @@ import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.Keys;
 
-/** Stores one corosync.conf in a map: every section as it is read, with the special rules of spec 50 §3.4. */
+/** Parses the lines of one corosync.conf into a map, section by section, with the special rules of spec 50 §3.4. */
 final class ConfigurationStore {
-    /** Section path and key name together may not reach this many bytes. */
+    /** A section path and a key name together must be shorter than this many bytes. */
     private static final int PATH_BYTES = 255;
 
     private static final String DEFAULT_LINK = "0";
@@ -57,7 +57,7 @@ final class ConfigurationStore {
         }
     }
 
-    /** After an error more lines may follow; a section that could not be opened is not open. */
+    /** Stores one line. The caller may continue after an error. A section whose opening line failed is not open. */
     void store(ConfLine next) throws ConfSyntaxException {
         line = next.number();
         switch (next.kind()) {
@@ -69,12 +69,17 @@ final class ConfigurationStore {
         }
     }
 
-    /** The lines that have set each key of the map, ascending; the last one counts. */
+    /**
+     * Returns, for each cmap key, the numbers of the lines that set it, in ascending order. The last one takes effect.
+     */
     Map<String, List<Integer>> origins() {
         return origins;
     }
 
-    /** What a key of the open section is called in the map, unless that depends on the section's other keys. */
+    /**
+     * Returns the cmap name of a key in the open section. It is only correct if the name does not depend on the
+     * section's other keys.
+     */
     String pathOf(String key) {
         Section section = open.element();
         return section.state == SectionState.NODE ? "nodelist.node." + node + '.' + key : section.join(key);
@@ -169,8 +174,8 @@ final class ConfigurationStore {
     }
 
     private void closed(Section section) throws ConfSyntaxException {
-        // A subsection without a meaning of its own ends a node too in 3.1.7: the keys after it belong to the next
-        // number.
+        // In corosync 3.1.7, closing an unknown subsection also ends the node, so the keys after it belong to the next
+        // node number.
         if (section.state == SectionState.NODE) {
             node++;
         }
@@ -234,7 +239,9 @@ final class ConfigurationStore {
         }
     }
 
-    /** The value of the key at {@code path}, which errors call {@code shownKey}. */
+    /**
+     * Converts the value to the type of the key at {@code path}. Error messages refer to the key as {@code shownKey}.
+     */
     private CmapValue typed(String path, String value, String shownKey) throws ConfSyntaxException {
         Key described = Keys.find(path);
         String refusal = described == null ? null : described.refusal(value);

@@ -3,7 +3,10 @@ package org.quorate.config.file;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Values of {@code totem.ip_dscp}, a key of corosync 3.1.10: a class of traffic by number or by name (RFC 2474, 2597, 3246). */
+/**
+ * Parses {@code totem.ip_dscp}, a key of corosync 3.1.10 that gives a traffic class by number or by name (RFC 2474,
+ * 2597, 3246).
+ */
 final class Dscp {
     private static final int MAX = 63;
     private static final Map<String, Integer> NAMES = Map.ofEntries(
@@ -31,7 +34,10 @@ final class Dscp {
 
     private Dscp() {}
 
-    /** 0..63, decimal, octal with 0 or hexadecimal with 0x, or a name; {@code null} if it is none of these. */
+    /**
+     * Parses a name, or a number from 0 to 63 in decimal, octal (prefix 0) or hexadecimal (prefix 0x). Returns
+     * {@code null} for anything else.
+     */
     static @Nullable Integer parse(String text) {
         Integer named = NAMES.get(text);
         if (named != null) {

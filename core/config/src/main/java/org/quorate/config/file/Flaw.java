@@ -1,9 +1,9 @@
 package org.quorate.config.file;
 
 /**
- * What the parser refuses.
+ * A syntax error that the parser found, with a suggested fix.
  *
- * @param line counted from 1; 0 if it is about the whole file
- * @param key of the map that the line was to set; empty if there is none
+ * @param line the line number, starting at 1; 0 if the error concerns the whole file
+ * @param key the cmap key that the line was meant to set; empty if there is none
  */
 public record Flaw(String file, int line, String key, String reason, String remedy) {}

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The lines that the writer of a broken file has probably meant. None is broken, and their braces match. */
+/**
+ * Recovers from syntax errors by guessing the lines that the author of a broken file meant. The resulting lines are all
+ * valid, and their braces match.
+ */
 final class GuessedLines {
     private static final String BYTE_ORDER_MARK = ByteText.of("\uFEFF");
     private static final Pattern WITHOUT_COLON = Pattern.compile("([\\w.-]+)(?:\\s*=\\s*|\\s+)(.+)");
@@ -20,7 +23,7 @@ final class GuessedLines {
     private final List<Flaw> flaws;
     private final List<ConfLine> lines = new ArrayList<>();
 
-    /** A word alone on the line before, which a brace may follow. */
+    /** The word that stood alone on the previous line. It may be a section name whose brace is on the next line. */
     private String loneWord = "";
 
     private GuessedLines(String file, List<Flaw> flaws) {
@@ -28,7 +31,11 @@ final class GuessedLines {
         this.flaws = flaws;
     }
 
-    /** @param flaws gets what had to be guessed */
+    /**
+     * Returns the repaired lines.
+     *
+     * @param flaws receives an entry for each line that had to be guessed
+     */
     static List<ConfLine> of(String file, byte[] content, List<Flaw> flaws) {
         GuessedLines guess = new GuessedLines(file, flaws);
         String text = ByteText.of(content, 0, content.length);
@@ -41,7 +48,7 @@ final class GuessedLines {
             text = text.substring(BYTE_ORDER_MARK.length());
         }
         if (text.contains("\r") && !text.contains("\n")) {
-            guess.flaw(1, "Lines end with a carriage return alone", "Save the file with Unix line ends");
+            guess.flaw(1, "Lines end with only a carriage return", "Save the file with Unix newlines");
             text = text.replace('\r', '\n');
         }
         int number = 0;
@@ -62,14 +69,17 @@ final class GuessedLines {
         String text = raw.replaceFirst("\\s#.*", "").strip();
         if (text.equals("{") && !before.isEmpty()) {
             flaws.removeLast();
-            flaw(number, line.name(), "Put the brace behind the name, on one line: " + before + " {");
+            flaw(number, line.name(), "Put the brace after the name, on the same line: " + before + " {");
             lines.add(ConfLine.read(number, before + " {"));
         } else {
             flaw(number, line.name(), guess(number, raw, text));
         }
     }
 
-    /** Returns the remedy. It repeats no value, which may be the cluster's key. */
+    /**
+     * Guesses one line and returns the suggested fix. The text never repeats a value, because that may be the cluster's
+     * key.
+     */
     private String guess(int number, String raw, String text) {
         if (raw.indexOf('\0') >= 0) {
             return "Remove the NUL byte from this line";
@@ -81,7 +91,7 @@ final class GuessedLines {
             return "Begin a comment with #";
         }
         if (text.matches("[\\w.-]+:\\s*[^\\s{].*\\{.*")) {
-            return "Remove the brace: a value cannot have one";
+            return "Remove the brace: a value cannot contain one";
         }
         if (text.contains("{") || text.contains("}")) {
             if (text.startsWith("{")) {
@@ -90,7 +100,7 @@ final class GuessedLines {
             PIECE.matcher(text.replaceFirst(":\\s*\\{", " {"))
                     .results()
                     .forEach(piece -> lines.add(ConfLine.read(number, piece.group())));
-            return "Give each 'NAME {', each key, each '}' and each comment a line of its own";
+            return "Put each 'NAME {', each key, each '}' and each comment on a separate line";
         }
         Matcher pair = WITHOUT_COLON.matcher(text);
         if (pair.matches()) {
@@ -104,7 +114,10 @@ final class GuessedLines {
         return "Write 'KEY: VALUE', 'NAME {' or '}', or # before a comment";
     }
 
-    /** Where braces are missing, a section ends when one begins that cannot be in it. */
+    /**
+     * Balances the braces. If closing braces are missing, a section ends where another begins that cannot be nested in
+     * it.
+     */
     private List<ConfLine> balanced() {
         long missing = count(ConfLine.Kind.OPEN) - count(ConfLine.Kind.CLOSE);
         List<ConfLine> balanced = new ArrayList<>();

@@ -13,7 +13,10 @@ import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.Keys;
 
-/** Reads what {@link ConfigurationFiles} reads, but goes on after an error, and remembers where each key stands. */
+/**
+ * Parses the same files as {@link ConfigurationFiles}, but continues after an error and remembers the lines of each
+ * key.
+ */
 public final class LenientReading {
     private static final Map<String, String> SWITCHES =
             Map.of("yes", "1", "on", "1", "true", "1", "no", "0", "off", "0", "false", "0");
@@ -33,13 +36,13 @@ public final class LenientReading {
         LenientReading reading = new LenientReading(path, host);
         try {
             if (host.read(path) instanceof FileRead.NotRead directory) {
-                // the reader takes it for an empty file, and refuses that
+                // The daemon's reader treats a directory as an empty file, and rejects that.
                 throw ConfSyntaxException.unreadable(path, directory.error().text());
             }
             reading.storeAll(reading.lines(ConfigurationFiles.contentOf(path, host), host));
         } catch (ConfSyntaxException unreadable) {
             reading.hasContent = false;
-            reading.flaw(path, "", unreadable, "Name a corosync.conf that this user may read");
+            reading.flaw(path, "", unreadable, "Specify a corosync.conf that this user can read");
         }
         for (String file : ConfigurationFiles.uidGidFiles(path, host)) {
             try {
@@ -49,33 +52,33 @@ public final class LenientReading {
                         file,
                         "",
                         refused,
-                        "Have nothing in this directory but readable files with 'uidgid {', 'uid: USER', 'gid: GROUP' and '}'");
+                        "This directory may only contain readable files with 'uidgid {', 'uid: USER', 'gid: GROUP' and '}'");
             }
         }
         return reading;
     }
 
-    /** What could be stored. */
+    /** Returns the keys that could be parsed. */
     public Cmap map() {
         return map;
     }
 
-    /** None exactly if {@link ConfigurationFiles#load} takes the files. */
+    /** Returns the syntax errors. The list is empty exactly if {@link ConfigurationFiles#load} accepts the files. */
     public List<Flaw> flaws() {
         return List.copyOf(flaws);
     }
 
-    /** Whether the file could be read as text at all. */
+    /** Returns whether the file could be read as text at all. */
     public boolean hasContent() {
         return hasContent;
     }
 
-    /** The lines that set a key of the map, ascending; the last one counts. */
+    /** Returns the numbers of the lines that set a cmap key, in ascending order. The last one takes effect. */
     public List<Integer> linesOf(String key) {
         return List.copyOf(store.origins().getOrDefault(key, List.of()));
     }
 
-    /** Nothing is guessed in a file that the parser takes, however odd it looks. */
+    /** Returns the lines of the file. Nothing is guessed in a file that the parser accepts, however odd it looks. */
     private List<ConfLine> lines(byte[] content, HostEnvironment host) {
         try {
             new ConfigurationStore(path, new Cmap(), host).store(content);
@@ -106,7 +109,7 @@ public final class LenientReading {
 
     private String remedy(ConfLine line, String key, ErrorCode code) {
         if (code == ErrorCode.INVALID_KEY_NAME) {
-            return "Use only letters, digits and . _ - / in names of keys and sections, three or more; look for an invisible character, such as a no-break space";
+            return "Use only letters, digits and . _ - / in key and section names, and at least three characters; check for an invisible character, such as a no-break space";
         }
         if (code == ErrorCode.PATH_TOO_LONG) {
             return "Shorten the name, or look for a section that is not closed";
@@ -120,7 +123,7 @@ public final class LenientReading {
         for (String value : meant(line.value())) {
             if (isStored(new ConfLine(line.number(), line.raw(), line.kind(), line.name(), value))) {
                 return "Write '" + ByteText.display(line.name() + ": " + value) + "'"
-                        + (line.value().contains("#") ? "; a comment needs a line of its own" : "");
+                        + (line.value().contains("#") ? "; a comment must be on a separate line" : "");
             }
         }
         if (key.startsWith("uidgid.")) {
@@ -135,7 +138,7 @@ public final class LenientReading {
         return (described.type() == CmapType.STRING ? "Write one of these" : "Write a whole number" + unit) + range;
     }
 
-    /** What people write who know other formats. */
+    /** Returns the values that someone who is used to other formats may have meant. */
     private static List<String> meant(String value) {
         String bare = value.replaceFirst("\\s*(#|//).*", "")
                 .replaceAll("^[\"']|[\"';,]+$", "")
@@ -156,7 +159,7 @@ public final class LenientReading {
 
     private void flaw(String file, String key, ConfSyntaxException refused, String remedy) {
         String reason = refused.error().code() == ErrorCode.RESERVED_ACCOUNT_ID
-                ? "4294967295 is nobody's id"
+                ? "4294967295 is not a valid user or group id"
                 : refused.error().summary();
         flaws.add(new Flaw(file, refused.line(), key, reason, remedy));
     }

@@ -5,21 +5,21 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 
-/** Numbers as the file has them (spec 50 §3.6). */
+/** Parses the numbers in a configuration file (spec 50 §3.6). */
 final class NumberText {
     private NumberText() {}
 
-    /** The value, or {@code null} if the text is not a number of the type. */
+    /** Returns the value, or {@code null} if the text is not a number of this type. */
     static @Nullable CmapValue parse(CmapType type, String text) {
         boolean negative = text.startsWith("-");
         String digits = negative || text.startsWith("+") ? text.substring(1) : text;
-        // 20 digits hold every 64 bit number, more would only be leading zeros.
+        // Every 64-bit number fits in 20 digits, so any more can only be leading zeros.
         if (digits.isEmpty() || digits.length() > 40 || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return null;
         }
         BigInteger number = new BigInteger(negative ? '-' + digits : digits);
         if (type == CmapType.U64) {
-            // As strtoull: the sign negates modulo 2^64.
+            // As with strtoull, a minus sign negates the number modulo 2^64.
             return number.abs().bitLength() > 64 ? null : CmapValue.u64(number.longValue());
         }
         if (number.bitLength() > 62) {
@@ -29,7 +29,7 @@ final class NumberText {
         return value < minimum(type) || value > maximum(type) ? null : CmapValue.ofInteger(type, value);
     }
 
-    /** Why a value was refused. */
+    /** Returns the error text for a rejected value. */
     static String refusal(CmapType type, String key, String text) {
         String expected = type == CmapType.U64
                 ? "unsigned integer"

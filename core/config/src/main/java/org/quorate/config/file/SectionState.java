@@ -1,6 +1,9 @@
 package org.quorate.config.file;
 
-/** Sections in which keys are not simply stored as strings (spec 50 §3.4). Other subsections inherit the state they are in. */
+/**
+ * The sections whose keys are not simply stored as strings (spec 50 §3.4). Other subsections inherit the state of their
+ * parent.
+ */
 enum SectionState {
     DEFAULT(""),
     TOTEM("totem"),
@@ -26,7 +29,7 @@ enum SectionState {
         this.path = path;
     }
 
-    /** The state inside the section at {@code path}, opened in a section of state {@code outer}. */
+    /** Returns the state inside the section at {@code path}, whose parent has the state {@code outer}. */
     static SectionState within(String path, SectionState outer) {
         for (SectionState state : values()) {
             if (state != DEFAULT && state.path.equals(path)) {

@@ -7,7 +7,10 @@ import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.Account;
 import org.quorate.config.host.HostEnvironment;
 
-/** Stores who may connect: {@code uidgid} sections of the main file and whole files of {@code uidgid.d} (spec 50 §3.4, §4.6). */
+/**
+ * Parses who may connect into the map: the {@code uidgid} sections of the main file, and the files in {@code uidgid.d}
+ * (spec 50 §3.4, §4.6).
+ */
 final class UidGidStore {
     private static final String SECTION = "uidgid";
     private static final Database USERS = new Database("user", "/etc/passwd", "getpwnam_r");
@@ -71,7 +74,7 @@ final class UidGidStore {
     private int number(String value) throws ConfSyntaxException {
         int id = (int) Long.parseLong(value);
         if (id == -1) {
-            // The original's marker of an error, which then has no text.
+            // corosync uses this id to signal an error, and then reports the error without a text.
             throw error(ErrorCode.RESERVED_ACCOUNT_ID, "");
         }
         return id;

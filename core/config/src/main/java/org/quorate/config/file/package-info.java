@@ -1,4 +1,7 @@
-/** The corosync.conf grammar: lines, a document that survives edits byte for byte, and storing into the map (spec 50 §3). */
+/**
+ * The corosync.conf grammar: line parsing, a document that preserves unedited bytes, and loading into the map (spec 50
+ * §3).
+ */
 @NullMarked
 package org.quorate.config.file;
 

@@ -1,9 +1,11 @@
 package org.quorate.config.host;
 
-/** Outcome of looking up a user or group name. */
+/** The result of looking up a user or group name. */
 public sealed interface Account {
     /**
-     * @param id uid or gid, unsigned
+     * The account exists.
+     *
+     * @param id the unsigned uid or gid
      */
     record Found(int id) implements Account {}
 

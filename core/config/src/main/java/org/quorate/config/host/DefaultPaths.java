@@ -5,7 +5,7 @@ public final class DefaultPaths {
     /** The configuration file. */
     public static final String COROSYNC_CONF = "/etc/corosync/corosync.conf";
 
-    /** The key of the ring. */
+    /** The authentication key of the cluster. */
     public static final String AUTHKEY = "/etc/corosync/authkey";
 
     /** The state directory. */

@@ -1,13 +1,13 @@
 package org.quorate.config.host;
 
-/** Outcome of reading a whole file. */
+/** The result of reading a whole file. */
 public sealed interface FileRead {
-    /** All bytes of the file; not to be modified. */
+    /** The content of the file. Callers must not modify it. */
     record Content(byte[] bytes) implements FileRead {}
 
     /** The file could not be opened. */
     record NotOpened(SystemError error) implements FileRead {}
 
-    /** The file could be opened but not read; a directory is such a file. */
+    /** The file could be opened but not read, as is the case for a directory. */
     record NotRead(SystemError error) implements FileRead {}
 }

@@ -4,48 +4,55 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 
-/** The machine a configuration is read on: its files, names, addresses and accounts. Calls may block on the name service. */
+/**
+ * Gives access to the machine on which a configuration is read: its files, names, addresses and accounts. Calls may
+ * block on the name service.
+ */
 public interface HostEnvironment {
     /** Reads a whole file. */
     FileRead read(String path);
 
     /**
-     * Names of the regular files in a directory (symbolic links followed), hidden ones too, in any order; empty if it cannot be
-     * listed.
+     * Returns the names of the regular files in a directory, in any order, or an empty list if it cannot be listed.
+     * Symbolic links are followed, and hidden files are included.
      */
     List<String> listFiles(String directory);
 
     /**
-     * Whether the state directory can be entered.
+     * Checks whether the state directory can be entered.
      *
-     * @return {@code null} if it can
+     * @return {@code null} if it can, otherwise the error
      */
     @Nullable
     SystemError enterDirectory(String directory);
 
     /**
-     * Opens a log file for appending, creating it with mode 0644 (spec 50 §7.1: also in test mode).
+     * Opens a log file for appending, and creates it with mode 0644. That also happens in test mode (spec 50 §7.1).
      *
-     * @return {@code null} if it can be written
+     * @return {@code null} if the file can be written, otherwise the error
      */
     @Nullable
     SystemError openLogFile(String path);
 
-    /** The node name of uname(2). */
+    /** Returns the node name from uname(2). */
     String hostName();
 
-    /** Addresses of all local interfaces, in the order of getifaddrs(3). */
+    /** Returns the addresses of all local interfaces, in the order of getifaddrs(3). */
     List<IpAddress> interfaceAddresses();
 
-    /** Addresses of a name in the order of getaddrinfo(3), both families; empty if it does not resolve. Not asked for IPv6 addresses without a scope, or for valid IPv4 addresses of four octal or decimal numbers. */
+    /**
+     * Returns the IPv4 and IPv6 addresses of a name in the order of getaddrinfo(3), or an empty list if it does not
+     * resolve. It is not called for IPv6 addresses without a scope, or for valid IPv4 addresses of four octal or
+     * decimal numbers.
+     */
     List<IpAddress> resolve(String name);
 
-    /** Name of an address by getnameinfo(3): without a name service entry its number. */
+    /** Returns the name of an address from getnameinfo(3), or its numeric form if the name service has no entry. */
     String nameOf(IpAddress address);
 
-    /** The uid of a user name. */
+    /** Looks up the uid of a user name. */
     Account user(String name);
 
-    /** The gid of a group name. */
+    /** Looks up the gid of a group name. */
     Account group(String name);
 }

@@ -1,4 +1,4 @@
-/** What reading a configuration asks of the machine it runs on, injected because this module knows none. */
+/** The interface to the machine on which a configuration is read. It is injected, because this module does no I/O. */
 @NullMarked
 package org.quorate.config.host;
 

@@ -1,17 +1,18 @@
 package org.quorate.config.key;
 
 /**
- * The sections {@code quorum.device.net} and {@code quorum.device.heuristics} (spec 80 §7.1, §8.2). Like corosync, the engine stores any
- * value of these keys as text. Only corosync-qdevice refuses one that the key does not {@linkplain Key#accepts accept}.
+ * Describes the keys of the sections {@code quorum.device.net} and {@code quorum.device.heuristics} (spec 80 §7.1,
+ * §8.2). Like corosync, the engine stores any value of these keys as text. Only corosync-qdevice rejects a value that
+ * the key does not {@linkplain Key#accepts accept}.
  */
 public final class DeviceKeys {
     public static final Section NET = Section.single("quorum.device.net");
     public static final Section HEURISTICS = Section.single("quorum.device.heuristics");
 
-    /** The TCP port of qnetd, unless it is configured otherwise. */
+    /** The default TCP port of qnetd. */
     public static final int DEFAULT_PORT = 5403;
 
-    /** What the key of each command of the heuristics begins with, in the map. */
+    /** The prefix of the cmap keys of the heuristics commands. */
     public static final String EXEC_PREFIX = HEURISTICS.path() + ".exec_";
 
     private static final String SWITCH = "(?i)on|yes|1|off|no|0";
@@ -24,7 +25,7 @@ public final class DeviceKeys {
             .oneOf("on", "off", "required")
             .orMatching(SWITCH + "|required")
             .byDefault("on")
-            .means("on: uses TLS if qnetd offers it; required: does not connect without it");
+            .means("on uses TLS if qnetd offers it; required refuses to connect without TLS");
     public static final Key ALGORITHM = net("algorithm")
             .oneOf("ffsplit", "lms", "2nodelms")
             .byDefault("ffsplit")
@@ -43,21 +44,22 @@ public final class DeviceKeys {
             .oneOf("0", "4", "6")
             .orMatching("\\+?0{0,17}[046]")
             .byDefault("0")
-            .means("connects by IPv4 or IPv6 only; 0: by either");
+            .means("connects over IPv4 only (4) or IPv6 only (6); 0 allows both");
     public static final Key KEEP_ACTIVE_PARTITION = onByDefault("keep_active_partition_tie_breaker")
             .means("in a tie, the partition that has the vote keeps it");
-    public static final Key SECOND_HOST = net("second_host").means("Quorate's own: address or name of a second qnetd");
-    public static final Key SECOND_PORT = port("second_port").means("Quorate's own: TCP port of the second qnetd");
+    public static final Key SECOND_HOST = net("second_host").means("Quorate only: address or name of a second qnetd");
+    public static final Key SECOND_PORT = port("second_port").means("Quorate only: TCP port of the second qnetd");
     public static final Key HANDOVER = onByDefault("handover")
-            .means(
-                    "Quorate's own: a vote counts only after the previous holder must have lost it; off: at once, as with corosync-qdevice");
+            .means("Quorate only: a partition gets the vote only after the previous holder must have lost it; "
+                    + "off grants it immediately, as corosync-qdevice does");
 
     public static final Key HEURISTICS_MODE = HEURISTICS
             .text("mode")
             .oneOf("on", "off", "sync")
             .orMatching(SWITCH + "|sync")
             .byDefault("off")
-            .means("on: runs the commands at each membership change and at intervals; sync: not at intervals");
+            .means(
+                    "on runs the commands at each membership change and periodically; sync does not run them periodically");
     public static final Key HEURISTICS_TIMEOUT_MS = HEURISTICS
             .text("timeout")
             .unit("ms")
@@ -73,7 +75,7 @@ public final class DeviceKeys {
             .derivedText(
                     "quorum.device.sync_timeout / 2",
                     others -> Long.toString(others.number(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS) / 2))
-            .means("the timeout during a membership change");
+            .means("timeout of the commands during a membership change");
     public static final Key HEURISTICS_INTERVAL_MS = HEURISTICS
             .text("interval")
             .unit("ms")
@@ -81,7 +83,7 @@ public final class DeviceKeys {
             .derivedText(
                     "3 * quorum.device.timeout",
                     others -> Long.toString(others.number(QuorumKeys.DEVICE_TIMEOUT_MS) * 3))
-            .means("time between two regular runs");
+            .means("interval between periodic runs of the commands");
 
     /** Stands for all keys that begin with {@link #EXEC_PREFIX} and have no further dot. */
     public static final Key HEURISTICS_EXEC = HEURISTICS
@@ -90,12 +92,12 @@ public final class DeviceKeys {
 
     private DeviceKeys() {}
 
-    /** Whether the key belongs to one of these two sections. */
+    /** Returns whether the key belongs to one of these two sections. */
     public static boolean contains(Key key) {
         return key.section().equals(NET) || key.section().equals(HEURISTICS);
     }
 
-    /** Whether this key of the map is one of those that {@link #HEURISTICS_EXEC} stands for. */
+    /** Returns whether this cmap key is one of those that {@link #HEURISTICS_EXEC} stands for. */
     public static boolean isExec(String path) {
         return path.startsWith(EXEC_PREFIX) && path.indexOf('.', EXEC_PREFIX.length()) < 0;
     }

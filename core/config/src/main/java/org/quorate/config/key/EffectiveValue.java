@@ -11,11 +11,11 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * What a key is in a configuration, and why.
+ * The effective value of a key in a configuration, and where it comes from.
  *
- * @param path as the map has it
- * @param text {@code null} if it is secret, or if only a running node can tell
- * @param rule how it came about, if that is more than {@code origin} says; else empty
+ * @param path the cmap key
+ * @param text the value, or {@code null} if it is secret or only known to a running node
+ * @param rule how the value was computed, if {@code origin} does not explain it; otherwise empty
  */
 public record EffectiveValue(Key key, String path, @Nullable String text, Origin origin, String rule) {
     /** Where a value comes from. */
@@ -25,7 +25,7 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
         DERIVED
     }
 
-    /** The values of what the files configure, with timeouts for the nodes that they list. */
+    /** Returns the values that the files configure, with the timeouts scaled for the nodes that they list. */
     public static KeyValues valuesOf(Cmap configured) {
         KeyValues plain = KeyValues.of(configured);
         return KeyValues.of(configured, (int) numbers(configured, NodeKeys.NODE).stream()
@@ -33,7 +33,7 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
                 .count());
     }
 
-    /** Of all described keys that are given or have a default, in the order of the manual. */
+    /** Returns the values of all described keys that are set or have a default, in the order of the manual. */
     public static List<EffectiveValue> allOf(Cmap configured) {
         KeyValues values = valuesOf(configured);
         List<EffectiveValue> all = new ArrayList<>();
@@ -79,7 +79,7 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
         }
         Set<Integer> numbers = numbers(configured, section);
         if (section.equals(LinkKeys.INTERFACE)) {
-            // a link needs no section: an address makes it
+            // A link needs no interface section. It exists as soon as a node has an address on it.
             for (int node : numbers(configured, NodeKeys.NODE)) {
                 IntStream.range(0, NodeKeys.ADDRESSES.size())
                         .filter(link -> KeyValues.of(configured).at(node).given(NodeKeys.ADDRESSES.get(link)) != null)

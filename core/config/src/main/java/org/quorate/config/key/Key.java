@@ -13,19 +13,19 @@ import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.error.ErrorCode;
 
 /**
- * All there is to say about one key of corosync.conf. A {@link Section} begins the description, {@link #means} ends it, and nothing changes
- * after that. {@link KeyValues} gives the value in a configuration.
+ * The complete description of one corosync.conf key. A {@link Section} starts the description and {@link #means}
+ * completes it, after which it is immutable. {@link KeyValues} returns the key's value in a configuration.
  */
 public final class Key {
-    /** A limit of the effective value, beyond that of its type. */
+    /** A constraint on the effective value, in addition to that of its type. */
     @FunctionalInterface
     interface Check {
-        /** Why the value cannot be used, or {@code null}. */
+        /** Returns why the value cannot be used, or {@code null} if it can. */
         @Nullable
         String violation(long value, KeyValues others);
     }
 
-    /** The lowest and the highest number that a key takes. */
+    /** The minimum and maximum number that a key accepts. */
     public record Limits(long minimum, long maximum) {}
 
     private final Section section;
@@ -58,7 +58,7 @@ public final class Key {
         this.type = type;
     }
 
-    // ---- describing it
+    // ---- Building the description
 
     Key unit(String word) {
         unit = word;
@@ -77,13 +77,13 @@ public final class Key {
         return this;
     }
 
-    /** {@code yes} or {@code no}; any other word is the default, as in the original. */
+    /** Makes the key a {@code yes}/{@code no} flag. As in corosync, any other value means the default. */
     Key flag(boolean byDefault) {
         isFlag = true;
         return oneOf("yes", "no").byDefault(byDefault ? "yes" : "no");
     }
 
-    /** The default follows from more than keys, so who reads the key works it out. */
+    /** Declares a default that depends on more than other keys, so the code that reads the key must compute it. */
     Key derived(String rule) {
         defaultText = rule;
         isDerived = true;
@@ -100,7 +100,7 @@ public final class Key {
         return derived(rule);
     }
 
-    /** Added to the value, be it given or the default. */
+    /** Sets an amount that is added to the value, whether it is configured or the default. */
     Key increasedBy(ToLongFunction<KeyValues> formula) {
         increase = formula;
         return this;
@@ -111,13 +111,13 @@ public final class Key {
         return this;
     }
 
-    /** The words that it knows. Without {@link #orRefused} another one is left to who reads the key. */
+    /** Sets the allowed values. Without {@link #orRefused}, other values are left to the code that reads the key. */
     Key oneOf(String... known) {
         words = List.of(known);
         return range(String.join(", ", known));
     }
 
-    /** Sets the numbers that {@link #accepts} allows beside the words. The engine does not enforce them. */
+    /** Sets the numbers that {@link #accepts} allows in addition to the keywords. The engine does not enforce them. */
     Key between(long minimum, long maximum) {
         limits = new Limits(minimum, maximum);
         return range((range.isEmpty() ? "" : range + ", or ") + minimum + " to " + maximum);
@@ -129,13 +129,17 @@ public final class Key {
         return this;
     }
 
-    /** The parser's error for another word. */
+    /** Makes the parser reject other values with this error. */
     Key orRefused(String refusal) {
         wordRefusal = refusal;
         return this;
     }
 
-    /** @param title of the key in the error */
+    /**
+     * Sets a minimum.
+     *
+     * @param title the name of the key in the error message
+     */
     Key atLeast(int minimum, String title) {
         return range(minimum + " or more")
                 .check((value, _) -> value >= minimum
@@ -148,7 +152,7 @@ public final class Key {
         return (value + " " + unit).strip();
     }
 
-    /** What the manual says of limits that a {@link #check} or the reader of the key keeps. */
+    /** Sets the manual's text for limits that are enforced by a {@link #check} or by the code that reads the key. */
     Key range(String text) {
         range = text;
         return this;
@@ -164,7 +168,10 @@ public final class Key {
         return this;
     }
 
-    /** Only for what corosync publishes: a client is not to see a difference. */
+    /**
+     * Publishes the key under {@code runtime.config}. Use it only for keys that corosync publishes, so that clients see
+     * no difference.
+     */
     Key published() {
         isPublished = true;
         return this;
@@ -187,50 +194,52 @@ public final class Key {
         return this;
     }
 
-    /** Ends the description with the manual's words. */
+    /** Completes the description with the text for the manual. */
     Key means(String text) {
         meaning = text;
         position = section.add(this);
         return this;
     }
 
-    // ---- asking it
+    // ---- Accessors
 
     public Section section() {
         return section;
     }
 
-    /** As it stands in its section. */
+    /** Returns the name as it is written in its section. */
     public String name() {
         return name;
     }
 
-    /** With its section, without the number of a link or node: {@code totem.interface.ttl}. */
+    /**
+     * Returns the name with its section, without the number of a link or node, for example {@code totem.interface.ttl}.
+     */
     public String path() {
         return section.path() + '.' + name;
     }
 
-    /** In {@link Section#keys}. */
+    /** Returns the index in {@link Section#keys}. */
     public int position() {
         return position;
     }
 
-    /** In the map. */
+    /** Returns the type of the value in the map. */
     public CmapType type() {
         return type;
     }
 
-    /** Empty if it has none. */
+    /** Returns the unit, or an empty string if there is none. */
     public String unitText() {
         return unit;
     }
 
-    /** Empty if the type says all. */
+    /** Returns the allowed values as text, or an empty string if only the type limits them. */
     public String rangeText() {
         return range;
     }
 
-    /** The value or the rule; empty if there is none. */
+    /** Returns the default value or the rule that derives it, or an empty string if there is none. */
     public String defaultText() {
         return defaultText;
     }
@@ -243,47 +252,50 @@ public final class Key {
         return reload;
     }
 
-    /** Whether its default follows from something else. */
+    /** Returns whether the default is derived from something else. */
     public boolean isDerived() {
         return isDerived;
     }
 
-    /** Whether to give 0 is to give nothing. */
+    /** Returns whether the value 0 selects the default. */
     public boolean isZeroDefault() {
         return isZeroDefault;
     }
 
-    /** Whether it is {@code yes} or {@code no}, as a number 1 or 0. */
+    /** Returns whether the key is a flag: {@code yes} or {@code no}, which read as the numbers 1 and 0. */
     public boolean isFlag() {
         return isFlag;
     }
 
-    /** Whether its value is not to be shown. */
+    /** Returns whether the value must not be shown. */
     public boolean isSecret() {
         return isSecret;
     }
 
-    /** Whether it is stored but changes nothing in Quorate. */
+    /** Returns whether the key is stored but has no effect in Quorate. */
     public boolean isIgnored() {
         return isIgnored;
     }
 
-    /** Whether only the transport udp reads it. */
+    /** Returns whether only the transport udp reads the key. */
     public boolean isForMulticast() {
         return isForMulticast;
     }
 
-    /** The words that it knows; empty if it takes a number or any text. */
+    /** Returns the allowed keywords, or an empty list if the key takes a number or any text. */
     public List<String> words() {
         return words;
     }
 
-    /** The numbers that it takes; {@code null} if only its type or its words limit it. */
+    /** Returns the allowed range of numbers, or {@code null} if only the type or the keywords limit the key. */
     public @Nullable Limits limits() {
         return limits;
     }
 
-    /** Whether the text is one of its words or a decimal number within its limits. A key without either accepts any text. */
+    /**
+     * Returns whether the text is one of the keywords or a decimal number within the limits. A key with neither accepts
+     * any text.
+     */
     public boolean accepts(String text) {
         if (limits != null && text.matches("[+-]?[0-9]{1,18}")) {
             long number = Long.parseLong(text);
@@ -294,7 +306,7 @@ public final class Key {
                 || (synonyms != null && synonyms.matcher(text).matches());
     }
 
-    /** Why the parser refuses this text, or {@code null}. */
+    /** Returns why the parser rejects this text, or {@code null} if it accepts it. */
     public @Nullable String refusal(String text) {
         return knows(text) ? null : wordRefusal;
     }

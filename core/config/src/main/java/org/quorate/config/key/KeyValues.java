@@ -7,7 +7,10 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.error.ConfigurationError;
 
-/** The effective values of keys: what a map has, else defaults and formulas (spec 50 §5.1). A view, which changes with the map. */
+/**
+ * A live view of the effective values of keys: the value in the map if there is one, otherwise the default or the
+ * derived value (spec 50 §5.1).
+ */
 public final class KeyValues {
     private final Cmap map;
     private final int nodes;
@@ -19,22 +22,29 @@ public final class KeyValues {
         this.index = index;
     }
 
-    /** @param nodes members on link 0, with which the ring's timeouts grow */
+    /**
+     * Creates a view of a map.
+     *
+     * @param nodes the number of members on link 0, with which the ring's timeouts grow
+     */
     public static KeyValues of(Cmap map, int nodes) {
         return new KeyValues(map, nodes, 0);
     }
 
-    /** For keys that do not depend on the number of nodes. */
+    /** Creates a view for keys that do not depend on the number of nodes. */
     public static KeyValues of(Cmap map) {
         return of(map, 0);
     }
 
-    /** As with an empty file. */
+    /** Returns the values of an empty file. */
     public static KeyValues defaults() {
         return of(new Cmap());
     }
 
-    /** The same, with keys of a repeated section taken from the one of this link, or this position in the node list. */
+    /**
+     * Returns a view that reads the keys of a repeated section from the one with this link number or node list
+     * position.
+     */
     public KeyValues at(int number) {
         return new KeyValues(map, nodes, number);
     }
@@ -47,12 +57,15 @@ public final class KeyValues {
         return index;
     }
 
-    /** What the map calls the key. */
+    /** Returns the name of the key in the map. */
     public String path(Key key) {
         return key.section().isRepeated() ? key.section().path() + '.' + index + '.' + key.name() : key.path();
     }
 
-    /** What the map has, unless that stands for the default. A client can store a value of another type, which does. */
+    /**
+     * Returns the value in the map, or {@code null} if it is absent or stands for the default. A value of the wrong
+     * type, which a client can store, stands for the default.
+     */
     public @Nullable CmapValue given(Key key) {
         CmapValue value = map.get(path(key));
         if (value == null || value.type() != key.type()) {
@@ -62,7 +75,10 @@ public final class KeyValues {
         return isDefault ? null : value;
     }
 
-    /** {@code null} if it is not given, and keys alone make no default. */
+    /**
+     * Returns the effective value, or {@code null} if the key is not set and its default cannot be derived from keys
+     * alone.
+     */
     public @Nullable CmapValue value(Key key) {
         CmapValue given = given(key);
         CmapValue value = given != null ? given : key.defaultIn(this);
@@ -70,12 +86,12 @@ public final class KeyValues {
         return value == null || increase == 0 ? value : CmapValue.ofInteger(key.type(), value.asLong() + increase);
     }
 
-    /** What {@link #value} has beyond the given or default number. */
+    /** Returns the amount that {@link #value} adds to the configured or default number. */
     public long increase(Key key) {
         return key.increaseIn(this);
     }
 
-    /** Of a number or a flag; 0 if it has no value. */
+    /** Returns the value of a number or a flag, or 0 if the key has no value. */
     public long number(Key key) {
         CmapValue value = value(key);
         if (value == null) {
@@ -87,25 +103,25 @@ public final class KeyValues {
         return value.asLong();
     }
 
-    /** As {@link #number}, cut to the range of an int. */
+    /** Returns {@link #number}, limited to the range of an int. */
     public int integer(Key key) {
         return Math.clamp(number(key), Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    /** Of a flag, or a number that switches something on. */
+    /** Returns whether a flag, or a number that acts as a switch, is on. */
     public boolean isOn(Key key) {
         return number(key) != 0;
     }
 
-    /** Empty if it has no value. */
+    /** Returns the value as text, or an empty string if the key has no value. */
     public String text(Key key) {
         CmapValue value = value(key);
         return value == null ? "" : value.text();
     }
 
-    /** The first value outside of repeated sections that is beyond its limits, or {@code null} (spec 50 §5.5 rows 13 to 22). */
+    /** Returns the first out-of-range value outside repeated sections, or {@code null} (spec 50 §5.5 rows 13 to 22). */
     public @Nullable ConfigurationError violation() {
-        // the one key that the original checks out of its turn
+        // This is the only key that corosync checks out of order.
         return Stream.concat(Stream.of(TotemKeys.MAX_NETWORK_DELAY_MS), Keys.all())
                 .filter(key -> !key.section().isRepeated())
                 .flatMap(key -> key.violationsIn(this))
@@ -113,12 +129,12 @@ public final class KeyValues {
                 .orElse(null);
     }
 
-    /** Each way in which this value is beyond its limits. */
+    /** Returns an error for each limit that this key's value violates. */
     public List<ConfigurationError> violations(Key key) {
         return key.violationsIn(this).toList();
     }
 
-    /** Writes what is published of a section into the map, below {@code runtime.config.} (spec 50 §10). */
+    /** Writes the published keys of a section into the map, under {@code runtime.config.} (spec 50 §10). */
     public void publish(Section section) {
         for (Key key : section.keys()) {
             CmapValue value = key.isFlag() ? CmapValue.u32(integer(key)) : value(key);

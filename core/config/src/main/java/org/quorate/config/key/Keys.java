@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All keys that are described. The original stores any other as text, and so does Quorate. */
+/** The registry of all described keys. corosync stores any other key as text, and so does Quorate. */
 public final class Keys {
-    /** In the order of the manual and of a reload's notices (spec 50 §8.3). */
+    /** All sections, in the order of the manual and of a reload's notices (spec 50 §8.3). */
     public static final List<Section> SECTIONS = List.of(
             TotemKeys.TOTEM,
             LinkKeys.INTERFACE,
@@ -31,12 +31,16 @@ public final class Keys {
         return SECTIONS.stream().flatMap(section -> section.keys().stream());
     }
 
-    /** @param path as {@link Key#path} */
+    /**
+     * Returns the description of a key, or {@code null}.
+     *
+     * @param path the key in the form of {@link Key#path}
+     */
     public static @Nullable Key find(String path) {
         return DeviceKeys.isExec(path) ? DeviceKeys.HEURISTICS_EXEC : BY_PATH.get(path);
     }
 
-    /** Of the keys that a reload treats so. */
+    /** Returns the paths of the keys with this reload behavior. */
     public static List<String> paths(Reload reload) {
         return all().filter(key -> key.reload() == reload).map(Key::path).toList();
     }

@@ -2,7 +2,10 @@ package org.quorate.config.key;
 
 import org.quorate.config.host.DefaultPaths;
 
-/** The sections about the daemon as a process: its log, its scheduling, its files (spec 50 §4.5, §4.7, §7). */
+/**
+ * Describes the keys that configure the daemon as a process: its logging, its scheduling and its files (spec 50 §4.5,
+ * §4.7, §7).
+ */
 public final class ProcessKeys {
     public static final Section LOGGING = Section.single("logging");
     public static final Section SYSTEM = Section.single("system");
@@ -13,33 +16,37 @@ public final class ProcessKeys {
     public static final Key TIMESTAMP = LOGGING.text("timestamp")
             .oneOf("on", "off", "hires")
             .byDefault("hires")
-            .means("time in front of each line; hires: with milliseconds");
-    public static final Key FILELINE =
-            LOGGING.text("fileline").oneOf("on", "off").byDefault("off").means("place in the source in each line");
-    public static final Key FUNCTION_NAME =
-            LOGGING.text("function_name").oneOf("on", "off").byDefault("off").means("function in each line");
+            .means("starts each line with the time; hires adds milliseconds");
+    public static final Key FILELINE = LOGGING.text("fileline")
+            .oneOf("on", "off")
+            .byDefault("off")
+            .means("adds the source file and line number to each line");
+    public static final Key FUNCTION_NAME = LOGGING.text("function_name")
+            .oneOf("on", "off")
+            .byDefault("off")
+            .means("adds the function name to each line");
     public static final Key BLACKBOX = LOGGING.text("blackbox")
             .oneOf("on", "off")
             .byDefault("on")
-            .means("corosync's record of its last lines; here see quorate.recording");
+            .means("enables corosync's in-memory log; for Quorate's flight recorder, see quorate.recording");
     public static final Key TO_STDERR = LOGGING.text("to_stderr").flag(true).means("logs to standard error");
     public static final Key TO_LOGFILE = LOGGING.text("to_logfile").flag(false).means("logs to the logfile");
     public static final Key TO_SYSLOG = LOGGING.text("to_syslog").flag(true).means("logs to syslog");
-    public static final Key LOGFILE = LOGGING.text("logfile").means("path of the log");
+    public static final Key LOGFILE = LOGGING.text("logfile").means("path of the log file");
     public static final Key LOGFILE_PRIORITY = LOGGING.text("logfile_priority")
             .range("emerg to debug")
             .byDefault("info")
-            .means("lowest level for the logfile and standard error");
+            .means("lowest severity that is written to the logfile and to standard error");
     public static final Key SYSLOG_FACILITY =
             LOGGING.text("syslog_facility").byDefault("daemon").means("facility for syslog");
     public static final Key SYSLOG_PRIORITY = LOGGING.text("syslog_priority")
             .range("emerg to debug")
             .byDefault("info")
-            .means("lowest level for syslog");
+            .means("lowest severity that is sent to syslog");
     public static final Key DEBUG =
-            LOGGING.text("debug").oneOf("on", "off", "trace").byDefault("off").means("adds lines for developers");
-    public static final Key SUBSYS =
-            LOGGING.text("subsys").means("in a section logger_subsys: the part, such as TOTEM, that its keys are for");
+            LOGGING.text("debug").oneOf("on", "off", "trace").byDefault("off").means("enables debug or trace logging");
+    public static final Key SUBSYS = LOGGING.text("subsys")
+            .means("in a logger_subsys section, the subsystem (such as TOTEM) that the section applies to");
     public static final Key TO_FILE = LOGGING.text("to_file").oneOf("yes", "no").means("older name of to_logfile");
     public static final Key SYSLOG_LEVEL =
             LOGGING.text("syslog_level").range("emerg to debug").means("older name of syslog_priority");
@@ -50,42 +57,43 @@ public final class ProcessKeys {
             .orRefused("Invalid system.move_to_root_cgroup")
             .byDefault("auto")
             .onReload(Reload.FIXED)
-            .means("leaves its control group to get real-time scheduling; auto: if that fails otherwise");
+            .means(
+                    "moves the daemon to the root cgroup to get real-time scheduling; auto does so only if it fails otherwise");
     public static final Key ALLOW_KNET_HANDLE_FALLBACK = SYSTEM.text("allow_knet_handle_fallback")
             .flag(false)
             .orRefused("Invalid system.allow_knet_handle_fallback")
             .onReload(Reload.FIXED)
-            .means("lets corosync do without the privileges that knet asks for");
+            .means("lets corosync continue without the privileges that knet requests");
     public static final Key SCHED_RR = SYSTEM.text("sched_rr")
             .flag(true)
             .orRefused("Invalid system.sched_rr value")
             .onReload(Reload.FIXED)
-            .means("asks for real-time scheduling");
+            .means("requests real-time scheduling");
     public static final Key PRIORITY = SYSTEM.text("priority")
             .range("max, min, -20 to 19")
             .byDefault("0")
             .onReload(Reload.FIXED)
-            .means("nice value, without real-time scheduling");
+            .means("nice value; only used without real-time scheduling");
     public static final Key QB_IPC_TYPE = SYSTEM.text("qb_ipc_type")
             .oneOf("native", "shm", "socket")
             .orRefused("Invalid system.qb_ipc_type")
             .byDefault("native")
             .onReload(Reload.FIXED)
-            .means("how local clients talk to the daemon; native is shm");
+            .means("IPC mechanism for local clients; native means shm");
     public static final Key STATE_DIR = SYSTEM.text("state_dir")
             .byDefault(DefaultPaths.COROSYNC_STATE)
             .onReload(Reload.FIXED)
-            .means("where the ring's sequence and recordings are kept");
+            .means("directory for the ring sequence number and flight recordings");
 
     public static final Key WATCHDOG_TIMEOUT_S = RESOURCES
             .u32("watchdog_timeout")
             .unit("s")
             .range("2 to 120")
             .byDefault(6)
-            .means("of corosync's watchdog; Quorate opens none");
+            .means("timeout of corosync's watchdog; Quorate does not open a watchdog");
 
     public static final Key WATCHDOG_DEVICE =
-            RESOURCES.text("watchdog_device").ignored().means("no effect; Quorate opens no watchdog");
+            RESOURCES.text("watchdog_device").ignored().means("no effect; Quorate does not open a watchdog");
 
     public static final Key UID =
             UIDGID.text("uid").means("name or id of a user who may connect as a local client; may be repeated");
@@ -96,7 +104,7 @@ public final class ProcessKeys {
             .range("off, or a size with K, M or G from 1M to an eighth of the heap")
             .byDefault("16M")
             .onReload(Reload.STORED)
-            .means("Quorate's own: memory of the flight recorder");
+            .means("Quorate only: memory size of the flight recorder");
 
     private ProcessKeys() {}
 }

@@ -1,6 +1,6 @@
 package org.quorate.config.key;
 
-/** The sections {@code quorum} and {@code quorum.device} (spec 50 §4.4). */
+/** Describes the keys of the sections {@code quorum} and {@code quorum.device} (spec 50 §4.4). */
 public final class QuorumKeys {
     public static final Section QUORUM = Section.single("quorum");
     public static final Section DEVICE = Section.single("quorum.device");
@@ -8,26 +8,29 @@ public final class QuorumKeys {
     public static final Key PROVIDER = QUORUM.text("provider")
             .oneOf("corosync_votequorum")
             .onReload(Reload.FIXED)
-            .means("without one every ring is quorate");
-    public static final Key EXPECTED_VOTES =
-            QUORUM.u32("expected_votes").derived("sum of all votes").means("quorum is more than half of them");
-    public static final Key VOTES = QUORUM.u32("votes").byDefault(1).means("of this node, if there is no node list");
-    public static final Key TWO_NODE = option("two_node").means("one node of two is quorate; needs fencing");
+            .means("quorum provider; without one, every partition is quorate");
+    public static final Key EXPECTED_VOTES = QUORUM.u32("expected_votes")
+            .derived("sum of all votes")
+            .means("total number of votes; quorum needs more than half of them");
+    public static final Key VOTES =
+            QUORUM.u32("votes").byDefault(1).means("votes of this node, if there is no node list");
+    public static final Key TWO_NODE =
+            option("two_node").means("keeps one node of a two-node cluster quorate on its own; needs fencing");
     public static final Key WAIT_FOR_ALL = QUORUM.u8("wait_for_all")
             .range("0, 1")
             .derived("as two_node")
             .onReload(Reload.STORED)
-            .means("after a start no quorum until all nodes have been seen together");
+            .means("after a start, withholds quorum until all nodes have been online at the same time");
     public static final Key LAST_MAN_STANDING = option("last_man_standing")
             .onReload(Reload.STORED)
-            .means("a quorate ring lowers the expected votes to its own after a while");
+            .means("a quorate partition lowers the expected votes to its own total after last_man_standing_window");
     public static final Key LAST_MAN_STANDING_WINDOW_MS = QUORUM.millis("last_man_standing_window")
             .byDefault(10_000)
             .onReload(Reload.STORED)
             .means("how long last_man_standing waits");
     public static final Key AUTO_TIE_BREAKER = option("auto_tie_breaker")
             .onReload(Reload.STORED)
-            .means("of two equal halves the one with a chosen node is quorate");
+            .means("after an even split, the partition that contains auto_tie_breaker_node stays quorate");
     public static final Key AUTO_TIE_BREAKER_NODE = QUORUM.text("auto_tie_breaker_node")
             .range("lowest, highest, or node ids")
             .byDefault("lowest")
@@ -35,33 +38,37 @@ public final class QuorumKeys {
             .means("the node that breaks a tie");
     public static final Key ALLOW_DOWNSCALE = option("allow_downscale")
             .onReload(Reload.STORED)
-            .means("the votes of a node that leaves in order are no longer expected");
+            .means("lowers the expected votes when a node leaves cleanly");
     public static final Key EXPECTED_VOTES_TRACKING = option("expected_votes_tracking")
             .onReload(Reload.STORED)
-            .means("keeps the highest expected votes on disk; allow_downscale does so, too");
+            .means("stores the highest expected votes on disk; allow_downscale implies this");
     public static final Key LEAVING_TIMEOUT_MS =
             QUORUM.millis("leaving_timeout").ignored().means("no effect");
     public static final Key ALLOW_UNSAFE_TWO_NODE = QUORUM.text("allow_unsafe_two_node")
             .flag(false)
-            .means("Quorate's own: accepts two_node with more than two nodes, as corosync does");
+            .means("Quorate only: accepts two_node with more than two nodes, as corosync does");
     public static final Key ALLOW_UNSAFE_AUTO_TIE_BREAKER = QUORUM.text("allow_unsafe_auto_tie_breaker")
             .flag(false)
-            .means("Quorate's own: accepts a list of tie breakers without wait_for_all, as corosync does");
+            .means("Quorate only: accepts a list of tie breakers without wait_for_all, as corosync does");
 
     public static final Key DEVICE_MODEL =
-            DEVICE.text("model").oneOf("net").means("says that there is a quorum device; net for corosync-qdevice");
+            DEVICE.text("model").oneOf("net").means("enables a quorum device; net selects corosync-qdevice");
     public static final Key DEVICE_TIMEOUT_MS = DEVICE.millis("timeout")
             .between(10, 36_000_000)
             .byDefault(10_000)
-            .means("a device that is silent for so long has no vote");
+            .onReload(Reload.DEVICE_RESTART)
+            .means("a device that is unresponsive for this long loses its vote; after a reload that changes the "
+                    + "value, corosync-qdevice exits and systemd restarts it");
     public static final Key DEVICE_SYNC_TIMEOUT_MS = DEVICE.millis("sync_timeout")
             .between(10, 36_000_000)
             .byDefault(30_000)
             .means("how long a new ring waits for the device");
     public static final Key DEVICE_VOTES =
-            DEVICE.u32("votes").derived("nodes - 1").means("votes of the device");
-    public static final Key DEVICE_MASTER_WINS =
-            DEVICE.u8("master_wins").range("0, 1").means("for the device's own daemon");
+            DEVICE.u32("votes").derived("nodes - 1").means("number of votes of the quorum device");
+    public static final Key DEVICE_MASTER_WINS = DEVICE.u8("master_wins")
+            .range("0, 1")
+            .means(
+                    "stored for the quorum device's daemon; corosync-qdevice takes this setting from `-S master_wins` instead");
 
     private QuorumKeys() {}
 

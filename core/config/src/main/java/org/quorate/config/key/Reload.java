@@ -1,16 +1,16 @@
 package org.quorate.config.key;
 
-/** What a reload does with another value of a key (spec 50 §8.3). */
+/** Describes when a reload puts a changed value of a key into effect (spec 50 §8.3). */
 public enum Reload {
-    /** It is in effect. */
+    /** The new value takes effect immediately. */
     AT_ONCE("at once", "at_once"),
-    /** It gets into the map, and into effect at the next start. */
+    /** The new value is stored in the map, and takes effect at the next start. */
     STORED("next start", "next_start"),
-    /** It does not even get into the map before the next start. */
+    /** The new value is not even stored in the map until the next start. */
     FIXED("next start", "next_start"),
-    /** Links that exist go on as they are, as far as the transport demands it. */
+    /** Existing links keep the old value where the transport requires that. */
     BY_LINK("by link", "by_link"),
-    /** It gets into the map, and into effect when corosync-qdevice is restarted. */
+    /** The new value is stored in the map, and takes effect when corosync-qdevice is restarted. */
     DEVICE_RESTART("device restart", "next_start");
 
     private final String words;
@@ -21,12 +21,12 @@ public enum Reload {
         this.jsonValue = jsonValue;
     }
 
-    /** For operators. */
+    /** Returns the label that operators see. */
     public String words() {
         return words;
     }
 
-    /** The value in JSON output, which does not change when the words do. */
+    /** Returns the value in JSON output, which stays the same when the label changes. */
     public String jsonValue() {
         return jsonValue;
     }

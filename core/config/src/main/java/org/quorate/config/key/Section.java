@@ -49,17 +49,17 @@ public final class Section {
         return keys.size() - 1;
     }
 
-    /** With the sections around it: {@code totem.interface}. */
+    /** Returns the name including the enclosing sections, for example {@code totem.interface}. */
     public String path() {
         return path;
     }
 
-    /** Whether there is one for each link or node, which the map tells apart by a number. */
+    /** Returns whether there is one such section for each link or node, which the map distinguishes by a number. */
     public boolean isRepeated() {
         return isRepeated;
     }
 
-    /** In the order of their descriptions. */
+    /** Returns the keys in the order in which they were described. */
     public List<Key> keys() {
         return Collections.unmodifiableList(keys);
     }

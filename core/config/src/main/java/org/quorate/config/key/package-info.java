@@ -1,4 +1,7 @@
-/** The keys of corosync.conf, each described once: reading, checking, the map, a reload and the manual follow from that. */
+/**
+ * The keys of corosync.conf. Each is described once, and parsing, validation, the map, reloading and the manual are all
+ * derived from that description.
+ */
 @NullMarked
 package org.quorate.config.key;
 

@@ -4,13 +4,14 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 
 /**
- * Where the lines of a subsystem go (spec 50 §7.1).
+ * The log destinations and levels of one subsystem (spec 50 §7.1).
  *
- * @param logfile path, or {@code null}: then {@code toLogfile} does nothing
- * @param syslogFacility keyword, for example {@code daemon}
- * @param syslogPriority least grave level sent to syslog
- * @param logfilePriority least grave level written to the log file <em>and to stderr</em>
- * @param debug {@link Level#DEBUG} or {@link Level#TRACE} lowers both priorities to it; {@code null} for off
+ * @param logfile the path, or {@code null}, in which case {@code toLogfile} has no effect
+ * @param syslogFacility a keyword, for example {@code daemon}
+ * @param syslogPriority the least severe level that is sent to syslog
+ * @param logfilePriority the least severe level that is written to the log file <em>and to stderr</em>
+ * @param debug {@link Level#DEBUG} or {@link Level#TRACE}, which lowers both priorities to that level; {@code null} for
+ *     off
  */
 public record LogSettings(
         boolean toStderr,
@@ -24,12 +25,12 @@ public record LogSettings(
     public static final LogSettings DEFAULT =
             new LogSettings(true, true, false, null, "daemon", Level.INFO, Level.INFO, null);
 
-    /** Least grave level shown on stderr and in the log file. */
+    /** Returns the least severe level that is written to stderr and to the log file. */
     public Level fileThreshold() {
         return lower(logfilePriority);
     }
 
-    /** Least grave level sent to syslog. */
+    /** Returns the least severe level that is sent to syslog. */
     public Level syslogThreshold() {
         return lower(syslogPriority);
     }

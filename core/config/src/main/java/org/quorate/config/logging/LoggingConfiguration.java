@@ -10,8 +10,9 @@ import java.util.TreeMap;
  * @param fileline whether lines show the source file and line
  * @param functionName whether lines show the function
  * @param blackbox whether the flight recorder keeps lines
- * @param defaults settings of subsystems without a section of their own
- * @param subsystems settings of the others, complete, by the tag in the brackets; may name tags that do not exist
+ * @param defaults the settings of subsystems without a section of their own
+ * @param subsystems the complete settings of the other subsystems, by the tag in the brackets of a log line; it may
+ *     contain tags that do not exist
  */
 public record LoggingConfiguration(
         Timestamp timestamp,
@@ -20,7 +21,7 @@ public record LoggingConfiguration(
         boolean blackbox,
         LogSettings defaults,
         SortedMap<String, LogSettings> subsystems) {
-    /** What the daemon uses before a file is read, and what an empty section means. */
+    /** The settings that the daemon uses before a file is read, and that an empty section selects. */
     public static final LoggingConfiguration DEFAULT =
             new LoggingConfiguration(Timestamp.HIRES, false, false, true, LogSettings.DEFAULT, new TreeMap<>());
 
@@ -28,17 +29,17 @@ public record LoggingConfiguration(
         subsystems = Collections.unmodifiableSortedMap(new TreeMap<>(subsystems));
     }
 
-    /** The settings of a subsystem. */
+    /** Returns the settings of a subsystem. */
     public LogSettings of(String subsystem) {
         return subsystems.getOrDefault(subsystem, defaults);
     }
 
-    /** How lines are dated. */
+    /** The timestamp formats of log lines. */
     public enum Timestamp {
         OFF,
-        /** To the second. */
+        /** Timestamps have a resolution of one second. */
         ON,
-        /** To the millisecond. */
+        /** Timestamps have a resolution of one millisecond. */
         HIRES
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.config.logging;
 
 import org.quorate.config.error.ConfigurationError;
 
-/** A logging section that cannot be used; exit status 7. */
+/** Thrown if the logging section is invalid. The daemon then exits with status 7. */
 public final class LoggingException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,12 @@ public final class LoggingException extends Exception {
         this.error = error;
     }
 
-    /** The text without {@code parse error in config: } and the full stop. */
+    /** Returns the error text without the prefix {@code parse error in config: } and the final period. */
     public String reason() {
         return error.text();
     }
 
-    /** The error with its code. */
+    /** Returns the error with its code. */
     public ConfigurationError error() {
         return error;
     }

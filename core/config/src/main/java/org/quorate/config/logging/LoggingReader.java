@@ -18,7 +18,9 @@ public final class LoggingReader {
     private static final String SECTION = "logging.";
     private static final String SUBSYSTEMS = "logging.logger_subsys.";
 
-    /** Subsystems the original can hold, those of its own included; names shorter than 64 bytes. */
+    /**
+     * The number of subsystems that corosync can hold, including its own. Their names must be shorter than 64 bytes.
+     */
     private static final int MAX_SUBSYSTEMS = 32;
 
     private static final int MAX_NAME_BYTES = 63;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.base.IpAddress;
 
-/** {@code totem.ip_version}: which address of a name is taken (spec 50 §5.3). */
+/** The values of {@code totem.ip_version}, which selects among the addresses of a name (spec 50 §5.3). */
 public enum AddressPreference {
     IPV4("ipv4"),
     IPV6("ipv6"),
-    /** IPv4 if the name has one. */
+    /** Prefers IPv4, and falls back to IPv6. */
     IPV4_6("ipv4-6"),
-    /** IPv6 if the name has one. */
+    /** Prefers IPv6, and falls back to IPv4. */
     IPV6_4("ipv6-4");
 
     private final String keyword;
@@ -19,17 +19,21 @@ public enum AddressPreference {
         this.keyword = keyword;
     }
 
-    /** @param keyword as the parser has let it pass */
+    /**
+     * Returns the preference for a keyword.
+     *
+     * @param keyword a value that the parser has accepted
+     */
     public static AddressPreference of(String keyword) {
         for (AddressPreference preference : values()) {
             if (preference.keyword.equals(keyword)) {
                 return preference;
             }
         }
-        throw new IllegalArgumentException("no ip_version: " + keyword);
+        throw new IllegalArgumentException("unknown ip_version: " + keyword);
     }
 
-    /** The address that is taken of those of a name. */
+    /** Chooses one of the addresses of a name. */
     public Optional<IpAddress> choose(List<IpAddress> addresses) {
         boolean v6First = this == IPV6 || this == IPV6_4;
         boolean strict = this == IPV4 || this == IPV6;

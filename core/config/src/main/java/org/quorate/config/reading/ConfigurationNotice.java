@@ -4,10 +4,10 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
 
 /**
- * A log line that reading a configuration causes.
+ * A log line that results from reading a configuration.
  *
- * @param key the key that the notice is about, as the map has it; empty if it is not about a single key
- * @param text complete, not a template
+ * @param key the cmap key that the notice is about; empty if it is not about a single key
+ * @param text the complete text, not a template
  */
 public record ConfigurationNotice(NoticeCode code, String key, Subsystem subsystem, Level level, String text) {
     /** Creates a notice that is not about a single key. */

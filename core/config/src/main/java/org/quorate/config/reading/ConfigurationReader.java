@@ -15,16 +15,16 @@ import org.quorate.config.logging.LoggingException;
 import org.quorate.config.logging.LoggingReader;
 
 /**
- * From a file to a checked configuration, in the order of spec 50 §2.2. The same for a start and for {@code -t} ({@link
- * ConfigurationTest}); while running see {@link ConfigurationReload}.
+ * Turns a file into a validated configuration, in the order of spec 50 §2.2. It is used both at startup and for
+ * {@code -t} ({@link ConfigurationTest}). A running node uses {@link ConfigurationReload}.
  */
 public final class ConfigurationReader {
     private ConfigurationReader() {}
 
     /**
-     * Reads, derives and validates.
+     * Reads the files, derives the missing values and validates the result.
      *
-     * @param path of corosync.conf; {@code uidgid.d} is looked up beside it
+     * @param path the path of corosync.conf; {@code uidgid.d} is looked up in the same directory
      */
     public static ConfigurationResult read(String path, HostEnvironment host) {
         Cmap map;
@@ -36,7 +36,11 @@ public final class ConfigurationReader {
         return read(map, host);
     }
 
-    /** @param map what the files configure; it gets the derived keys */
+    /**
+     * Derives the missing values and validates the result.
+     *
+     * @param map the keys that the files configure; the derived keys are added to it
+     */
     public static ConfigurationResult read(Cmap map, HostEnvironment host) {
         LoggingConfiguration logging;
         try {

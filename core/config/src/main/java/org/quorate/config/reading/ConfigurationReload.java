@@ -35,26 +35,33 @@ import org.quorate.config.logging.LoggingException;
 import org.quorate.config.logging.LoggingReader;
 
 /**
- * A reload as a transaction (spec 50 §8): {@link #prepare} reads and judges the new files without touching the running map, then
- * {@link ReloadResult.Ready#apply} changes it, or nothing happens. Around it, {@link #begin} and {@link #finish} set the keys other
- * parts watch. Unlike the original a refused reload leaves no trace in the map but its status.
+ * Performs a reload as a transaction (spec 50 §8). {@link #prepare} reads and validates the new files without touching
+ * the running map. Then either {@link ReloadResult.Ready#apply} changes the map, or nothing happens. {@link #begin} and
+ * {@link #finish} enclose the reload and set the keys that other components watch. Unlike in corosync, a rejected
+ * reload leaves nothing in the map except its status.
  */
 public final class ConfigurationReload {
     private static final String TOTEM_IN_PROGRESS = "config.totemconfig_reload_in_progress";
     private static final String IN_PROGRESS = "config.reload_in_progress";
     private static final String STATUS = "config.reload_status";
 
-    /** Keys that begin with it, numbered from 0, say what the last good reload left for the next start. The original has none. */
+    /**
+     * The prefix of the keys, numbered from 0, that list the changes of the last successful reload that need a restart.
+     * corosync has no such keys.
+     */
     public static final String PENDING = "config.reload_pending.";
 
-    /** Sections of which the running map keeps only what the new files have (spec 50 §8.1 step 5). */
+    /** The sections from which keys are removed if the new files no longer have them (spec 50 §8.1 step 5). */
     private static final List<String> PRUNED =
             List.of("logging.", "totem.", "nodelist.", "quorum.", "uidgid.config.", "nozzle.");
 
-    /** Keys that cannot change at run time, in the order their notices are given (spec 50 §8.3). */
+    /** The keys that cannot change at run time, in the order in which their notices are logged (spec 50 §8.3). */
     private static final List<String> FIXED = Keys.paths(Reload.FIXED);
 
-    /** Keys whose new value gets into the map but not into effect (spec 50 §4: S); the original says nothing of it. */
+    /**
+     * The keys whose new value is stored in the map but does not take effect (spec 50 §4: S). corosync logs nothing
+     * about them.
+     */
     private static final List<String> AT_START = Keys.paths(Reload.STORED);
 
     private final HostEnvironment host;
@@ -70,9 +77,9 @@ public final class ConfigurationReload {
     }
 
     /**
-     * Reads the files again and judges them against the running configuration. Changes nothing.
+     * Reads the files again and validates them against the running configuration. It changes nothing.
      *
-     * @param path as given at the start
+     * @param path the path that was given at startup
      */
     public static ReloadResult prepare(String path, HostEnvironment host, Cmap live, RunningConfiguration running) {
         Cmap fresh;
@@ -85,13 +92,16 @@ public final class ConfigurationReload {
         return new ConfigurationReload(host, live, running).judge(fresh);
     }
 
-    /** Tells the watchers of the map that a reload runs. */
+    /** Notifies the watchers of the map that a reload is in progress. */
     public static void begin(Cmap live) {
         live.set(TOTEM_IN_PROGRESS, CmapValue.u8(1));
         live.set(IN_PROGRESS, CmapValue.u8(1));
     }
 
-    /** Tells the watchers of the map how the reload ended; only now do they act on the keys changed since {@link #begin}. */
+    /**
+     * Notifies the watchers of the map of the reload's result. Only now do they act on the keys that have changed since
+     * {@link #begin}.
+     */
     public static void finish(Cmap live, StatusCode status) {
         live.set(STATUS, CmapValue.i32(status.number()));
         live.set(TOTEM_IN_PROGRESS, CmapValue.u8(0));
@@ -127,12 +137,12 @@ public final class ConfigurationReload {
             return refused(unsafe.withPrefix("Configuration is not valid: "));
         }
         reading.publish(fresh);
-        // Written by the reading, so what was in the running map only because it is derived is not gone.
+        // The reader has added the derived keys by now, so they are not removed although the files do not contain them.
         removed.removeIf(key -> fresh.get(key) != null);
         ClusterConfiguration cluster = reading.toConfiguration(running.cluster());
         notices.addAll(ConfigurationRemarks.of(fresh, cluster));
-        cluster.knet().links().forEach(this::tellOfEarlierPorts);
-        reading.configuredLinks().forEach(link -> tellOfEarlierGroup(link, cluster));
+        cluster.knet().links().forEach(this::warnOfEarlierPorts);
+        reading.configuredLinks().forEach(link -> warnOfEarlierGroup(link, cluster));
         for (int i = 0; i < pending.size(); i++) {
             fresh.set(PENDING + i, CmapValue.string(pending.get(i)));
         }
@@ -149,7 +159,10 @@ public final class ConfigurationReload {
                 notices);
     }
 
-    /** The map has the values of the last reload, which are not in effect. */
+    /**
+     * Returns the values in effect for the keys that are only read at startup. The map has those of the last reload,
+     * which may not be in effect.
+     */
     private Map<String, CmapValue> sinceStart() {
         Map<String, CmapValue> known = running.sinceStart();
         if (known != null) {
@@ -179,7 +192,7 @@ public final class ConfigurationReload {
         return refusedKeys;
     }
 
-    private void tellOfEarlierPorts(LinkParameters link) {
+    private void warnOfEarlierPorts(LinkParameters link) {
         if (!link.earlierPorts().isEmpty()) {
             String ports = new TreeSet<>(link.earlierPorts().values())
                     .stream().map(String::valueOf).collect(Collectors.joining(", "));
@@ -191,7 +204,7 @@ public final class ConfigurationReload {
         }
     }
 
-    private void tellOfEarlierGroup(LinkReading next, ClusterConfiguration cluster) {
+    private void warnOfEarlierGroup(LinkReading next, ClusterConfiguration cluster) {
         for (LinkParameters link : cluster.knet().links()) {
             MulticastParameters group = link.multicast();
             if (link.link() == next.link
@@ -232,7 +245,7 @@ public final class ConfigurationReload {
         return reading;
     }
 
-    /** A link that stays may change neither its protocol nor anybody's address. */
+    /** Checks that no remaining link changes its protocol or the address of any node. */
     private void checkWorkingLinks(TotemReading reading) throws RefusedException {
         boolean changed = false;
         for (LinkParameters old : running.cluster().knet().links()) {
@@ -283,7 +296,10 @@ public final class ConfigurationReload {
         return null;
     }
 
-    /** As the original, a bad logging section does not stop a reload; the running one stays, and that is said. */
+    /**
+     * Reads the logging section. As in corosync, an invalid one does not stop a reload. The running settings are kept,
+     * and a warning is logged.
+     */
     private LoggingConfiguration logging(Cmap fresh) {
         try {
             return LoggingReader.read(fresh, host);

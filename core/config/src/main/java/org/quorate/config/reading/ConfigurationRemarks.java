@@ -16,21 +16,25 @@ import org.quorate.config.Member;
 import org.quorate.config.cmap.Cmap;
 
 /**
- * What a valid configuration says and does not get: each as a warning that names the remedy. The original is silent. For a start, for
- * {@code -t} and for a reload.
+ * Warns about settings in a valid configuration that do not have the intended effect, and names the fix. corosync logs
+ * nothing about them. The warnings are logged at startup, for {@code -t} and on reload.
  */
 public final class ConfigurationRemarks {
-    /** A key below a section, numbers of links and nodes left out. */
+    /** Matches a key and its section, skipping the number of a link or node. */
     private static final Pattern KEY =
             Pattern.compile("(totem|totem\\.interface|logging|quorum|quorum\\.device|system|quorate"
                     + "|nodelist\\.node)(?:\\.\\d+)?\\.([^.]+)");
 
-    /** What linknumber was called up to corosync 2. */
+    /** The name of linknumber up to corosync 2. */
     private static final String RING_NUMBER = "totem.interface.ringnumber";
 
     private ConfigurationRemarks() {}
 
-    /** @param map what the files configure; keys that were derived do not matter */
+    /**
+     * Returns the warnings.
+     *
+     * @param map the keys that the files configure; derived keys make no difference
+     */
     public static List<ConfigurationNotice> of(Cmap map, ClusterConfiguration cluster) {
         Set<ConfigurationNotice> notices = new LinkedHashSet<>();
         for (LinkParameters link : cluster.knet().links()) {
@@ -67,10 +71,13 @@ public final class ConfigurationRemarks {
             return null;
         }
         String meant = MisspeltKey.meantBy(matcher.group(1), matcher.group(2));
-        return meant == null ? null : key + " is not known and has no effect; is " + meant + " meant?";
+        return meant == null ? null : key + " is not known and has no effect; did you mean " + meant + "?";
     }
 
-    /** A machine's own name often stands for 127.0.1.1 in its /etc/hosts: the node binds to that, and is alone for ever. */
+    /**
+     * Warns about a loopback address. /etc/hosts often maps a machine's own name to 127.0.1.1, so the node binds to
+     * that and stays alone forever.
+     */
     private static @Nullable String loopback(Cmap map, ClusterConfiguration cluster, int link) {
         List<Member> loopback = new ArrayList<>();
         boolean others = false;
@@ -92,8 +99,8 @@ public final class ConfigurationRemarks {
         String configured = configured(map, member.nodeId(), key);
         String named = address.equals(configured) ? address : configured + " is " + address;
         return key + " of " + (own ? "this node" : "node " + Integer.toUnsignedString(member.nodeId())) + ": " + named
-                + ", a loopback address, at which no other machine finds it, so that "
-                + (own ? "this node stays alone" : "it is not found from here") + ". "
+                + ", a loopback address, which no other machine can reach, so "
+                + (own ? "this node stays alone" : "that node is unreachable from here") + ". "
                 + (address.equals(configured)
                         ? "Write its address in the cluster's network"
                         : "Correct the line of " + configured
@@ -115,12 +122,12 @@ public final class ConfigurationRemarks {
         return address.isV6() ? address.equals(IpAddress.of("::1")) : address.toBytes()[0] == 127;
     }
 
-    /** What the original does with them, nobody does here. */
+    /** Returns warnings about sections that corosync implements and Quorate does not. */
     private static List<String> withoutEffect(Cmap map) {
         List<String> texts = new ArrayList<>();
         if (!map.withPrefix("nozzle.").isEmpty()) {
             texts.add(
-                    "nozzle has no effect: there is no network device through the ring here. Remove the section, or run"
+                    "nozzle has no effect: Quorate does not provide a nozzle network device. Remove the section, or run"
                             + " corosync where the device is needed");
         }
         return texts;

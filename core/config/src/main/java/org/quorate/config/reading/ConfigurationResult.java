@@ -5,9 +5,11 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.logging.LoggingConfiguration;
 
-/** Outcome of reading a configuration for a start. */
+/** The result of reading a configuration at startup. */
 public sealed interface ConfigurationResult {
-    /** Log lines in the order they arose; before the error when refused. */
+    /**
+     * Returns the log lines in the order in which they arose. If the configuration is rejected, they precede the error.
+     */
     List<ConfigurationNotice> notices();
 
     /**
@@ -26,7 +28,8 @@ public sealed interface ConfigurationResult {
     /**
      * The configuration cannot be used.
      *
-     * @param logging how to log it; the default before {@link ReadStage#STATE_DIRECTORY}
+     * @param logging the settings with which to log the error; the defaults for stages before
+     *     {@link ReadStage#STATE_DIRECTORY}
      */
     record Refused(
             ReadStage stage, ConfigurationError error, LoggingConfiguration logging, List<ConfigurationNotice> notices)
@@ -35,7 +38,7 @@ public sealed interface ConfigurationResult {
             notices = List.copyOf(notices);
         }
 
-        /** The complete error line. */
+        /** Returns the complete error line. */
         public String text() {
             return error.text();
         }

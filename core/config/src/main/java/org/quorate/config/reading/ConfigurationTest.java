@@ -12,7 +12,10 @@ import org.quorate.config.logging.LogSettings;
 import org.quorate.config.logging.LoggingConfiguration;
 import org.quorate.config.logging.LoggingConfiguration.Timestamp;
 
-/** {@code corosync -t}: reads a configuration and says on stderr what a start would make of it (spec 50 §2.2). */
+/**
+ * Implements {@code corosync -t}: reads a configuration and reports on stderr what would happen at startup (spec 50
+ * §2.2).
+ */
 public final class ConfigurationTest {
     private static final Origin NORMAL_EXIT = new Origin("util.c", "_corosync_exit_error", 132);
     private static final Origin ERROR_EXIT = new Origin("util.c", "_corosync_exit_error", 135);
@@ -39,7 +42,7 @@ public final class ConfigurationTest {
         this.timestamps = timestamps;
     }
 
-    /** The place in the original's source that {@code fileline} and {@code function_name} show. */
+    /** The location in corosync's source that {@code fileline} and {@code function_name} show. */
     private record Origin(String file, String function, int line) {
         static Origin main(int line) {
             return new Origin("main.c", "main", line);
@@ -47,10 +50,11 @@ public final class ConfigurationTest {
     }
 
     /**
-     * What the program prints and returns.
+     * The output and exit status of the program.
      *
-     * @param stderr complete, with line ends; nothing goes to stdout
-     * @param logged the same as log lines, for syslog and log files; empty when it ends before the logging section counts
+     * @param stderr the complete output, including newlines; nothing goes to stdout
+     * @param logged the same output as log lines, for syslog and log files; empty if the test ends before the logging
+     *     section takes effect
      */
     public record Outcome(int exitStatus, String stderr, List<ConfigurationNotice> logged) {
         public Outcome {
@@ -61,25 +65,25 @@ public final class ConfigurationTest {
     /**
      * Tests a file.
      *
-     * @param timestamps the local time as log lines show it: {@code Nov 22 07:37:52}, with {@link Timestamp#HIRES} and {@code .213};
-     *     not asked for {@link Timestamp#OFF}
+     * @param timestamps formats the local time for log lines, as in {@code Nov 22 07:37:52}, followed by {@code .213}
+     *     with {@link Timestamp#HIRES}; it is not called for {@link Timestamp#OFF}
      */
     public static Outcome run(String path, HostEnvironment host, Function<Timestamp, String> timestamps) {
         return of(ConfigurationReader.read(path, host), List.of(), null, timestamps);
     }
 
     /**
-     * How a start would end that reads its configuration and then fails.
+     * The way in which a start would fail after it has read its configuration.
      *
-     * @param place {@code file:line} or the like, for the last line
+     * @param place {@code file:line} or a similar location, for the last log line
      */
     public record Failure(int exitStatus, String place) {}
 
     /**
-     * What the program prints and returns for a file already read.
+     * Returns the output and exit status for a file that has already been read.
      *
-     * @param remarks of the daemon about an accepted configuration
-     * @param failure what the daemon would make of it, {@code null} if it would run
+     * @param remarks the daemon's warnings about an accepted configuration
+     * @param failure how the daemon would fail, or {@code null} if it would run
      */
     public static Outcome of(
             ConfigurationResult result,

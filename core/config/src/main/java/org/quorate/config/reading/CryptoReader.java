@@ -14,7 +14,7 @@ import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.TotemKeys;
 
-/** Crypto settings and the key (spec 50 §5.2). */
+/** Reads the crypto settings and the key (spec 50 §5.2). */
 final class CryptoReader {
     private static final int MIN_KEY_BYTES = 128;
     private static final int MAX_KEY_BYTES = 4096;

@@ -12,11 +12,14 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.LinkKeys;
 
-/** What is known of one link while a configuration is read; complete when its members are. */
+/**
+ * Collects the settings of one link while a configuration is being read. It is complete once its members have been
+ * added.
+ */
 final class LinkReading {
     final int link;
 
-    /** Whether any interface section, local or remote address mentions the link. */
+    /** Whether an interface section, a local address or a remote address refers to the link. */
     boolean configured;
 
     @Nullable
@@ -27,7 +30,7 @@ final class LinkReading {
 
     boolean broadcast;
 
-    /** With the transport udp, when all is known. */
+    /** The multicast settings for the transport udp. They are set once all their parts are known. */
     @Nullable
     MulticastParameters multicast;
 
@@ -38,14 +41,14 @@ final class LinkReading {
 
     final List<Address> members = new ArrayList<>();
 
-    /** One node's address on the link, in the order of the map. */
+    /** The address of one node on the link. Addresses are kept in the order of the map. */
     record Address(int nodeId, IpAddress address) {}
 
     LinkReading(int link) {
         this.link = link;
     }
 
-    /** With the ping timers that follow from the effective token timeout (spec 50 §5.1). */
+    /** Returns the link's parameters, with the ping timers derived from the effective token timeout (spec 50 §5.1). */
     LinkParameters parameters(KeyValues all) {
         KeyValues values = all.at(link);
         // A huge pong count would make the timers zero, which knet cannot run with.
@@ -62,7 +65,7 @@ final class LinkReading {
                 Map.of());
     }
 
-    /** Publishes effective ping timers of a link (spec 50 §10). */
+    /** Publishes the effective ping timers of a link (spec 50 §10). */
     static void publish(LinkParameters parameters, Cmap map) {
         String prefix = "runtime.config.totem.interface." + parameters.link() + '.';
         map.set(prefix + "knet_ping_timeout", CmapValue.u32(parameters.pingTimeoutMs()));

@@ -12,15 +12,15 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.TotemKeys;
 
 /**
- * Derives everything again after a client changed a {@code totem.*} key in the running map (spec 50 §9). Ping timers follow the
- * token timeout here too, which the original forgets.
+ * The derived values after a client has changed a {@code totem.*} key in the running map (spec 50 §9). The ping timers
+ * also follow the token timeout, which corosync fails to do in this case.
  *
- * @param cluster with the new values
- * @param violation to be logged by TOTEM as an error, or {@code null}; the values are in effect nevertheless, as in the original
+ * @param cluster the configuration with the new values
+ * @param violation an error for TOTEM to log, or {@code null}; as in corosync, the values take effect anyway
  */
 public record LiveTotemValues(
         ClusterConfiguration cluster, @Nullable String violation) {
-    /** Derives from the map and publishes under {@code runtime.config.totem.} there. */
+    /** Derives the values from the map, and publishes them in it under {@code runtime.config.totem.}. */
     public static LiveTotemValues recompute(Cmap live, ClusterConfiguration cluster) {
         int nodes = (int) cluster.members().stream()
                 .filter(member -> member.address(0).isPresent())

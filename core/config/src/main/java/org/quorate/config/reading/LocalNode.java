@@ -8,12 +8,13 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.host.HostEnvironment;
 
 /**
- * Which {@code nodelist.node} this machine is (spec 50 §6).
+ * Finds the {@code nodelist.node} entry of this machine (spec 50 §6).
  *
- * @param position P of {@code nodelist.node.P}; if not found the last one looked at, -1 without a nodelist
+ * @param position the P of {@code nodelist.node.P}; if no entry matches, the last one that was examined, or -1 without
+ *     a nodelist
  */
 record LocalNode(int position, boolean found) {
-    /** A {@code name} or {@code ring0_addr}: only these are compared. */
+    /** A {@code name} or {@code ring0_addr}. No other keys are compared. */
     private record Candidate(int position, String text) {
         boolean isBeforeFirstDot(String other) {
             return upToFirstDot(text).equals(other);
@@ -60,7 +61,7 @@ record LocalNode(int position, boolean found) {
             if (match < 0) {
                 match = first(candidates, upToFirstDot(name));
             }
-            // The original compares the number too, but never succeeds for IPv6.
+            // corosync also compares the numeric address, but that never matches for IPv6.
             if (match < 0 && !address.isV6()) {
                 match = first(candidates, address.toString());
             }

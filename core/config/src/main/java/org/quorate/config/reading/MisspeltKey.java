@@ -6,14 +6,14 @@ import org.quorate.base.Spelling;
 import org.quorate.config.key.Key;
 import org.quorate.config.key.Keys;
 
-/** Recognises a key that is written wrongly: it is stored, and does nothing. */
+/** Recognizes misspelled keys, which are stored but have no effect. */
 public final class MisspeltKey {
-    /** Letters put in, left out, changed or exchanged. */
+    /** The maximum edit distance: the number of letters that are inserted, omitted, changed or swapped. */
     private static final int MOST_SLIPS = 2;
 
     private MisspeltKey() {}
 
-    /** The key that was probably meant; {@code null} if this one is known, or like none. */
+    /** Returns the key that was probably meant, or {@code null} if this key is known or resembles no known key. */
     public static @Nullable String meantBy(String section, String key) {
         if (Keys.find(section + '.' + key) != null) {
             return null;
@@ -23,7 +23,7 @@ public final class MisspeltKey {
                 .map(Key::name)
                 .toList();
         String best = null;
-        // A key of four letters is like many.
+        // Short keys get a smaller limit, because a key of four letters resembles many others.
         int least = Math.min(MOST_SLIPS, (key.length() - 1) / 3) + 1;
         for (String candidate : known) {
 

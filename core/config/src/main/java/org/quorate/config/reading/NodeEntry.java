@@ -9,15 +9,15 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 
 /**
- * The keys of one {@code nodelist.node.P} that totem reads.
+ * The keys of one {@code nodelist.node.P} that Totem reads.
  *
- * @param nodeId 0 when not configured
- * @param addresses unresolved, by link number, which may be out of range
+ * @param nodeId the node id, or 0 if it is not configured
+ * @param addresses the unresolved addresses by link number, which may be out of range
  */
 record NodeEntry(int position, int nodeId, @Nullable String name, SortedMap<Integer, String> addresses) {
     static final String PREFIX = "nodelist.node.";
 
-    /** A key below a node. */
+    /** A cmap key of a node, split into position and name. */
     record Key(int position, String name) {
         static @Nullable Key parse(String key) {
             int dot = key.indexOf('.', PREFIX.length());
@@ -25,14 +25,14 @@ record NodeEntry(int position, int nodeId, @Nullable String name, SortedMap<Inte
             return position < 0 ? null : new Key(position, key.substring(dot + 1));
         }
 
-        /** N of {@code ringN_addr}, else -1. */
+        /** Returns the N of {@code ringN_addr}, or -1 for any other key. */
         int link() {
             boolean address = name.startsWith("ring") && name.endsWith("_addr") && name.length() > 9;
             return address ? smallNumber(name.substring(4, name.length() - 5)) : -1;
         }
     }
 
-    /** All nodes in the order of the map, which is not that of the file from ten nodes on. */
+    /** Returns all nodes in the order of the map, which differs from file order with more than ten nodes. */
     static List<NodeEntry> all(Cmap map) {
         List<NodeEntry> nodes = new ArrayList<>();
         for (String text : map.withPrefix(PREFIX).keySet()) {
@@ -61,7 +61,7 @@ record NodeEntry(int position, int nodeId, @Nullable String name, SortedMap<Inte
         return new NodeEntry(position, nodeId, map.getString(key(position, "name")), addresses);
     }
 
-    /** A decimal number without sign up to a million, else -1. */
+    /** Parses an unsigned decimal number below one million. Returns -1 for anything else. */
     static int smallNumber(String text) {
         if (text.isEmpty() || text.length() > 6) {
             return -1;

@@ -6,25 +6,25 @@ public enum NoticeCode {
     ERROR,
     /** The line is the last one of {@code corosync -t}. */
     EXIT,
-    /** The line traces the reading for developers. */
+    /** The line is a debug message about reading the file. */
     DEBUG,
-    /** A {@code member} section stands beside a node list. */
+    /** A {@code member} section is used together with a node list. */
     MEMBERS_IGNORED,
-    /** A {@code member} section stands in place of a node list. */
+    /** A {@code member} section is used instead of a node list. */
     MEMBERS_DEPRECATED,
     /** {@code totem.nodeid} is set. */
     TOTEM_NODE_ID_IGNORED,
-    /** A {@code bindnetaddr} stands beside a node list. */
+    /** A {@code bindnetaddr} is used together with a node list. */
     BIND_ADDRESS_IGNORED,
     /** The advice that follows the four warnings above. */
     MIGRATE_TO_NODE_LIST,
     /** One node has a loopback address, and others do not. */
     LOOPBACK_ADDRESS,
-    /** A key is misspelt or obsolete. */
+    /** A key is misspelled or obsolete. */
     UNKNOWN_KEY,
     /** A section configures a part of corosync that Quorate does not have. */
     UNSUPPORTED_SECTION,
-    /** A value cannot be used, so another one is. */
+    /** A value cannot be used and is replaced by another. */
     VALUE_REPLACED,
     /** A change takes effect only at the next start. */
     RESTART_NEEDED,

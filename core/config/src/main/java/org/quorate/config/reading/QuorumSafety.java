@@ -8,30 +8,30 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.QuorumKeys;
 
 /**
- * Refuses quorum options with which both halves of a split cluster can be quorate, though the original takes them:
+ * Rejects quorum options that allow a split brain, although corosync accepts them:
  *
  * <ul>
  *   <li>{@code two_node} with more than two nodes: any single node is quorate once wait-for-all is satisfied;
- *   <li>a list of two or more nodes in {@code auto_tie_breaker_node} without {@code wait_for_all}: after a cold start neither half
- *       knows whether an earlier node of the list is alive in the other.
+ *   <li>a list of two or more nodes in {@code auto_tie_breaker_node} without {@code wait_for_all}: after a cold start,
+ *       neither partition knows whether an earlier node of the list is alive in the other.
  * </ul>
  *
- * <p>{@code quorum.allow_unsafe_two_node: yes} and {@code quorum.allow_unsafe_auto_tie_breaker: yes} restore the original's
- * behaviour; the original itself ignores both keys.
+ * <p>{@code quorum.allow_unsafe_two_node: yes} and {@code quorum.allow_unsafe_auto_tie_breaker: yes} restore corosync's
+ * behavior. corosync itself ignores both keys.
  */
 public final class QuorumSafety {
     private static final int TWO_NODES = 2;
 
     private QuorumSafety() {}
 
-    /** Why the options of a map are unsafe, or {@code null}. */
+    /** Returns why the options in a map are unsafe, or {@code null} if they are safe. */
     public static @Nullable ConfigurationError violation(Cmap map) {
         if (!"corosync_votequorum".equals(map.getString("quorum.provider"))) {
             return null;
         }
         KeyValues values = KeyValues.of(map);
         boolean tieBreaker = values.isOn(QuorumKeys.AUTO_TIE_BREAKER);
-        // Together with auto_tie_breaker the original switches two_node off.
+        // corosync disables two_node when auto_tie_breaker is set.
         if (values.isOn(QuorumKeys.TWO_NODE) && !tieBreaker && !values.isOn(QuorumKeys.ALLOW_UNSAFE_TWO_NODE)) {
             long nodes = NodeEntry.all(map).size();
             long votes = Math.max(nodes, values.number(QuorumKeys.EXPECTED_VOTES));

@@ -1,16 +1,16 @@
 package org.quorate.config.reading;
 
-/** Where reading a configuration can end (spec 50 §2.1, §2.2), in order. */
+/** The stages at which reading a configuration can fail, in order (spec 50 §2.1, §2.2). */
 public enum ReadStage {
     /** Reading and parsing the files. */
     FILES(8, 1397, false),
-    /** The logging section. */
+    /** Reading the logging section. */
     LOGGING(7, 1404, false),
     STATE_DIRECTORY(16, 1411, true),
-    /** Transport, crypto, interfaces, nodelist. */
+    /** Reading the transport, crypto, interface and nodelist settings. */
     TOTEM(8, 1417, true),
     VALIDATION(8, 1445, true),
-    /** Quorum options that can make two halves quorate; not a stage of the original. */
+    /** Checking for quorum options that allow a split brain. corosync has no such stage. */
     QUORUM_SAFETY(8, 1445, true);
 
     private final int exitStatus;
@@ -23,22 +23,24 @@ public enum ReadStage {
         this.logged = logged;
     }
 
-    /** Exit status of the daemon and of {@code -t}. */
+    /** Returns the exit status of the daemon and of {@code -t}. */
     public int exitStatus() {
         return exitStatus;
     }
 
-    /** Whether the error is a log line; else it is plain text on stderr, because logging is not set up yet. */
+    /**
+     * Returns whether the error is a log line. Otherwise it is plain text on stderr, because logging is not set up yet.
+     */
     public boolean isLogged() {
         return logged;
     }
 
-    /** Line of the original's main.c that logs the error itself. */
+    /** Returns the line of corosync's main.c that logs the error itself. */
     int errorLine() {
         return originalLine - 1;
     }
 
-    /** The MAIN error line that follows a logged error. */
+    /** Returns the MAIN error line that follows a logged error. */
     public String exitLine() {
         return "Corosync Cluster Engine exiting with status " + exitStatus + " at main.c:" + originalLine + '.';
     }

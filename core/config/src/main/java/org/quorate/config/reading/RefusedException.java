@@ -3,7 +3,7 @@ package org.quorate.config.reading;
 import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.error.ErrorCode;
 
-/** First reason not to use a configuration; never leaves this package. */
+/** Carries the first error that makes a configuration unusable. It is never thrown out of this package. */
 final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 

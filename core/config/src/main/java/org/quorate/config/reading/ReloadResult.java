@@ -8,21 +8,21 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.error.ConfigurationError;
 
-/** Outcome of preparing a reload; nothing has changed yet. */
+/** The result of preparing a reload. Nothing has changed yet. */
 public sealed interface ReloadResult {
-    /** Log lines, the reason of a refusal last. */
+    /** Returns the log lines. If the reload is rejected, the last one gives the reason. */
     List<ConfigurationNotice> notices();
 
-    /** {@code config.reload_status} and the answer to the tool. */
+    /** Returns the value for {@code config.reload_status}, which is also the answer to the tool. */
     StatusCode status();
 
     /**
-     * The new configuration can be put into effect.
+     * The new configuration can be applied.
      *
-     * @param configuration what the layers are to be reconfigured to
-     * @param removed keys of the running map that disappear
-     * @param changed keys that are added or get another value
-     * @param refusedKeys keys whose change is ignored until a restart; each has its notice
+     * @param configuration the new settings for the layers
+     * @param removed the keys to remove from the running map
+     * @param changed the keys that are added or get a different value
+     * @param refusedKeys the keys whose change is ignored until a restart; each has a notice
      */
     record Ready(
             RunningConfiguration configuration,
@@ -41,7 +41,7 @@ public sealed interface ReloadResult {
             return StatusCode.OK;
         }
 
-        /** Changes the running map; its trackers are told of each key. */
+        /** Changes the running map, which notifies its trackers of each key. */
         public void apply(Cmap live) {
             removed.forEach(live::delete);
             changed.forEach(live::set);
@@ -49,16 +49,16 @@ public sealed interface ReloadResult {
     }
 
     /**
-     * The running configuration stays as it is.
+     * The new configuration is rejected, and the running one stays in effect.
      *
-     * @param error the reason, for the node that asked
+     * @param error the reason, for the node that requested the reload
      */
     record Refused(ConfigurationError error, List<ConfigurationNotice> notices) implements ReloadResult {
         public Refused {
             notices = List.copyOf(notices);
         }
 
-        /** The complete error line. */
+        /** Returns the complete error line. */
         public String text() {
             return error.text();
         }

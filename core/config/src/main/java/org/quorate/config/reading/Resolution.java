@@ -7,7 +7,7 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.host.HostEnvironment;
 
-/** Turns configured addresses into numbers, once, while the configuration is read. */
+/** Resolves configured host names and addresses. That happens only once, while the configuration is read. */
 final class Resolution {
     private final HostEnvironment host;
     private final AddressPreference preference;
@@ -19,7 +19,7 @@ final class Resolution {
         this.notices = notices;
     }
 
-    /** All addresses of a name or number. */
+    /** Returns all addresses of a host name or numeric address. */
     static List<IpAddress> all(HostEnvironment host, String text) {
         // Short and hexadecimal forms are left to the host, because recordings contain its answers to them and replay
         // them in order.
@@ -27,7 +27,9 @@ final class Resolution {
         return number == null ? host.resolve(text) : List.of(number);
     }
 
-    /** The address used for a name or number; empty if there is none of a wanted family. */
+    /**
+     * Returns the address to use for a host name or numeric address, or an empty result if none has an allowed family.
+     */
     Optional<IpAddress> resolve(String text) {
         Optional<IpAddress> address = preference.choose(all(host, text));
         address.ifPresent(found -> notices.add(new ConfigurationNotice(

@@ -8,11 +8,12 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.logging.LoggingConfiguration;
 
 /**
- * The typed side of an accepted configuration, to be kept while it is in effect: a reload is judged against it.
+ * The typed form of an accepted configuration. It must be kept while it is in effect, because a reload is validated
+ * against it.
  *
- * @param addressPreference how names were resolved; cannot change at run time
- * @param sinceStart values of the keys that only a start reads, as they are in effect; {@code null} before the first reload, when the
- *     map has them
+ * @param addressPreference how names were resolved; it cannot change at run time
+ * @param sinceStart the values in effect for the keys that are only read at startup; {@code null} before the first
+ *     reload, while the map still has them
  */
 public record RunningConfiguration(
         ClusterConfiguration cluster,
@@ -20,7 +21,7 @@ public record RunningConfiguration(
         SystemConfiguration system,
         AddressPreference addressPreference,
         @Nullable Map<String, CmapValue> sinceStart) {
-    /** As it is after a start. */
+    /** Creates the configuration of a node that has just started. */
     public RunningConfiguration(
             ClusterConfiguration cluster,
             LoggingConfiguration logging,

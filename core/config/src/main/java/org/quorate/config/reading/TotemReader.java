@@ -23,7 +23,10 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.LinkKeys;
 import org.quorate.config.key.TotemKeys;
 
-/** Reads totem, interface and nodelist keys in the original's order, so that the first error is the same (spec 50 §5.3). */
+/**
+ * Reads the totem, interface and nodelist keys in corosync's order, so that both report the same first error (spec 50
+ * §5.3).
+ */
 final class TotemReader {
     private static final String INTERFACE = "totem.interface.";
     private static final int LINK_MODE_BYTES = 64;
@@ -56,7 +59,8 @@ final class TotemReader {
     }
 
     /**
-     * Reads for a start. Stores derived keys in the map: generated node ids, bind and multicast addresses, the local position.
+     * Reads the keys at startup. It stores the derived keys in the map: generated node ids, bind and multicast
+     * addresses, and the local position.
      *
      * @param notices receives log lines
      */
@@ -76,8 +80,8 @@ final class TotemReader {
     }
 
     /**
-     * Reads again while running: transport and address preference are given, crypto is read apart, no bind addresses are stored,
-     * nobody is warned.
+     * Reads the keys for a reload. The transport and the address preference are given, and the crypto settings are read
+     * separately. It stores no bind addresses and logs no deprecation warnings.
      */
     static TotemReading reread(
             Cmap map,
@@ -222,7 +226,7 @@ final class TotemReader {
         }
     }
 
-    /** Fills in the port and multicast address a link of this transport has by itself (spec 50 §4.2, §5.4). */
+    /** Fills in the default port and multicast address of a link for this transport (spec 50 §4.2, §5.4). */
     private void complete(LinkReading link) {
         String prefix = INTERFACE + link.link + '.';
         link.port = KeyValues.of(map).at(link.link).integer(LinkKeys.MCASTPORT);

@@ -18,12 +18,12 @@ import org.quorate.config.key.KeyValues;
 import org.quorate.config.key.TotemKeys;
 
 /**
- * Everything the totem part of a configuration says, read and derived but not yet validated.
+ * The Totem part of a configuration after it has been read and derived, but before it is validated.
  *
- * @param linkMode keyword, any text
- * @param version {@code totem.version}, 0 if absent
- * @param links all eight, configured or not
- * @param nodes nodes with an id, in the order of the map
+ * @param linkMode the keyword, which may be any text
+ * @param version {@code totem.version}, or 0 if it is absent
+ * @param links all eight links, whether configured or not
+ * @param nodes the nodes that have an id, in the order of the map
  */
 record TotemReading(
         Transport transport,
@@ -61,7 +61,7 @@ record TotemReading(
                 values);
     }
 
-    /** Publishes what was derived, all at once: timeouts, ping timers. */
+    /** Publishes all derived timeouts and ping timers at once. */
     void publish(Cmap map) {
         values.publish(TotemKeys.TOTEM);
         linkParameters().forEach(link -> LinkReading.publish(link, map));
@@ -78,7 +78,7 @@ record TotemReading(
                 .toList();
     }
 
-    /** The configuration of a valid reading. */
+    /** Builds the configuration. The settings must have been validated. */
     ClusterConfiguration toConfiguration() {
         LinkMode mode = modeOrNull(linkMode);
         KnetParameters knet =
@@ -93,7 +93,10 @@ record TotemReading(
                 values.integer(TotemKeys.IP_DSCP));
     }
 
-    /** As {@link #toConfiguration()}, with what cannot change at run time as it was. */
+    /**
+     * Builds the configuration like {@link #toConfiguration()}, but keeps the running values of settings that cannot
+     * change at run time.
+     */
     ClusterConfiguration toConfiguration(ClusterConfiguration running) {
         List<LinkParameters> links = linkParameters().stream()
                 .map(link -> WorkingLinks.of(link, nodes, running))

@@ -10,7 +10,7 @@ import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.error.ErrorCode;
 import org.quorate.config.key.KeyValues;
 
-/** The checks of spec 50 §5.5 in their order; each returns the first violation, or {@code null}. */
+/** Runs the checks of spec 50 §5.5 in order. Each method returns the first violation, or {@code null}. */
 final class TotemValidation {
     static final String PREFIX = "parse error in config: ";
     static final ConfigurationError CRYPTO_NEEDS_KNET = ConfigurationError.of(
@@ -20,7 +20,7 @@ final class TotemValidation {
 
     private TotemValidation() {}
 
-    /** All rows, for a start. */
+    /** Runs all checks, for a start. */
     static @Nullable ConfigurationError check(TotemReading reading) {
         return first(List.of(
                 () -> interfaces(reading),
@@ -35,14 +35,14 @@ final class TotemValidation {
                 () -> transport(reading)));
     }
 
-    /** Rows 13 to 25. */
+    /** Runs the checks of rows 13 to 25. */
     private static @Nullable ConfigurationError volatileValues(TotemReading reading) {
         return first(List.of(() -> values(reading.values()), () -> links(reading)));
     }
 
     /**
-     * What a reload must satisfy. The original checks rows 13 to 25 only; a configuration in which this node or its links do not
-     * exist, or two nodes share an id, is refused here instead of breaking the running node.
+     * Runs the checks for a reload. corosync only checks rows 13 to 25. Quorate also rejects a configuration in which
+     * this node or its links do not exist, or in which two nodes share an id, because it would break the running node.
      */
     static @Nullable ConfigurationError reload(TotemReading reading) {
         return first(List.of(() -> interfaces(reading), () -> volatileValues(reading), () -> duplicateNodeId(reading)));
@@ -60,7 +60,7 @@ final class TotemValidation {
 
     private static @Nullable ConfigurationError interfaces(TotemReading reading) {
         List<LinkReading> links = reading.configuredLinks();
-        // For multicast an interface section without an address, from it or from the nodelist, is none.
+        // With multicast, an interface section only counts if it or the nodelist provides an address.
         boolean udp = reading.transport() == Transport.UDP;
         if (links.stream().allMatch(link -> udp && link.bindAddress == null && link.members.isEmpty())) {
             return error(ErrorCode.NO_INTERFACES, "", "No interfaces defined");
@@ -69,7 +69,8 @@ final class TotemValidation {
             return error(ErrorCode.LOCAL_NODE_NOT_LISTED, "", "No valid name found for local host");
         }
         if (reading.localNodeId() == 0) {
-            // Possible with udp and udpu, where the id comes from an address; the original goes on without one.
+            // This can happen with udp and udpu, where the id is derived from an address. corosync continues without an
+            // id.
             return error(ErrorCode.LOCAL_NODE_WITHOUT_ADDRESS, "", "No address found for local host");
         }
         for (LinkReading link : links) {
@@ -117,7 +118,7 @@ final class TotemValidation {
         return null;
     }
 
-    /** Rows 13 to 22. */
+    /** Runs the checks of rows 13 to 22. */
     static @Nullable ConfigurationError values(KeyValues values) {
         ConfigurationError violation = values.violation();
         return violation == null ? null : violation.withPrefix(PREFIX);

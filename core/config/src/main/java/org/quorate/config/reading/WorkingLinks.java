@@ -8,17 +8,18 @@ import org.quorate.config.Member;
 import org.quorate.config.Transport;
 
 /**
- * What a reload leaves as it is: with knet a link between two nodes that both stay keeps its port, as with the original. With udpu all
- * go to the new port at once, with udp all stay in their group and on its port, and so must a node among the original's.
+ * Determines which settings of existing links survive a reload. With knet, a link between two remaining nodes keeps its
+ * port, as in corosync. With udpu, all nodes switch to the new port immediately. With udp, all nodes keep their
+ * multicast group and its port, which a node must also do in order to stay in contact with corosync nodes.
  */
 final class WorkingLinks {
     private WorkingLinks() {}
 
     /**
-     * The link as this node can use it until it is started again.
+     * Returns the link as this node can use it until it is restarted.
      *
-     * @param next the link as the new file has it
-     * @param nodes of the new file
+     * @param next the link as configured in the new file
+     * @param nodes the nodes of the new file
      */
     static LinkParameters of(LinkParameters next, Iterable<TotemReading.Node> nodes, ClusterConfiguration running) {
         if (running.transport() == Transport.UDP) {
@@ -32,10 +33,10 @@ final class WorkingLinks {
     }
 
     /**
-     * Ports, by node id, that differ from the new one of the link.
+     * Returns the ports, by node id, that differ from the link's new port.
      *
-     * @param next the link as the new file has it
-     * @param nodes of the new file
+     * @param next the link as configured in the new file
+     * @param nodes the nodes of the new file
      */
     private static Map<Integer, Integer> earlierPorts(
             LinkParameters next, Iterable<TotemReading.Node> nodes, ClusterConfiguration running) {

@@ -1,4 +1,7 @@
-/** From files to a checked configuration: reading, deriving, validating, testing, reloading (spec 50 §2, §5, §6, §8). */
+/**
+ * Turns files into a validated configuration: reading, deriving, validating, testing and reloading (spec 50 §2, §5, §6,
+ * §8).
+ */
 @NullMarked
 package org.quorate.config.reading;
 

@@ -106,16 +106,16 @@ final class ConfigurationAuditTest {
             cluster_name: lab | transport: udpu          | ERROR 5 crypto_cipher & crypto_hash
             ring0_addr: 10.20.0.1 | `#`                  | ERROR 9 node node1 has no ring0_addr
             ring0_addr: 10.20.0.3 | `#`                  | WARNING 19 node node3 has no address
-            10.20.0.3         | fd00::3                  | ERROR 21 .*others have IPv4
+            10.20.0.3         | fd00::3                  | ERROR 21 .*other nodes have IPv4
             10.20.0.3         | node9                    | MACHINE_ERROR 21 The name 'node9'
             cluster_name: lab | keyfile: /none           | MACHINE_ERROR 3 Could not open /none
             cluster_name: lab | tokne: 5000              | WARNING 3 .*Write token,
-            cluster_name: lab | two_node: 1              | WARNING 3 .*belongs into the section quorum
-            cluster_name: lab | rrp_mode: passive        | WARNING 3 .*of corosync 2
-            cluster_name: lab | version: 2               | WARNING 3 .*in line 2, too
+            cluster_name: lab | two_node: 1              | WARNING 3 .*belongs in the section quorum
+            cluster_name: lab | rrp_mode: passive        | WARNING 3 .*it is a corosync 2 option
+            cluster_name: lab | version: 2               | WARNING 3 .*is also set in line 2;
             cluster_name: lab | block_unlisted_ips: off  | WARNING 3 'off' is not understood
             cluster_name: lab | consensus: 1000          | WARNING 3 consensus is below
-            secauth: on       | secauth: off             | WARNING 2 Packets travel in clear text
+            secauth: on       | secauth: off             | WARNING 2 Packets are neither encrypted nor authenticated
             10.20.0.3         | 10.20.0.2                | WARNING 21 The node in line 16
             10.20.0.3         | localhost                | WARNING 21 .*loopback
             nodeid: 3         | nodeid: 3~quorum_votes: 2 | WARNING 26 There are 4 votes

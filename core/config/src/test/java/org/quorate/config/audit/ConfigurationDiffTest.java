@@ -41,7 +41,7 @@ final class ConfigurationDiffTest {
                                 "nodelist.node[3].ring0_addr", "10.20.0.3", null, "", false, Change.Effect.RELOAD, ""));
         assertThat(diff.warnings())
                 .satisfiesExactly(
-                        first -> assertThat(first).contains("node 3 is in the list no more"),
+                        first -> assertThat(first).contains("node 3 is no longer in the node list"),
                         second -> assertThat(second).contains("With two votes"));
     }
 

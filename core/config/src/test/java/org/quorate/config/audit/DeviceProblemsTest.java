@@ -16,7 +16,7 @@ import org.quorate.config.reading.ReloadResult;
 import org.quorate.config.replay.RecordedHost;
 
 final class DeviceProblemsTest {
-    /** The text begins in line 31, inside the section net. */
+    /** Returns a file with a quorum device. The given text starts at line 31, inside the net section. */
     private static String withDevice(String text) {
         return Samples.edited(
                 "nodeid: 3",
@@ -43,7 +43,7 @@ final class DeviceProblemsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            algorithm: ffsplitt          | 31 | Write 'algorithm: ffsplit' if that is meant, or else one of these: ffsplit, lms, 2nodelms
+            algorithm: ffsplitt          | 31 | Write 'algorithm: ffsplit' if you meant that, or else one of these: ffsplit, lms, 2nodelms
             algorithm: test              | 31 | net_test_algorithm_enabled
             port: 99999                  | 31 | Write a whole number from 1 to 65535
             handover: maybe              | 31 | Write one of these: on, off
@@ -70,8 +70,8 @@ final class DeviceProblemsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            host: 10.20.0.9 | host: 10.20.0.9~algoritm: lms        | Write algorithm, if that is meant
-            host: 10.20.0.9 | host: 10.20.0.9~}~heuristics {~mdoe: on | Write mode, if that is meant
+            host: 10.20.0.9 | host: 10.20.0.9~algoritm: lms        | Write algorithm, if you meant that
+            host: 10.20.0.9 | host: 10.20.0.9~}~heuristics {~mdoe: on | Write mode, if you meant that
             model: net      | model: disk                          | Write 'model: net', unless another program provides the quorum device
             """)
     void otherMistakesAreWarnings(String good, String bad, String remedy) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.quorate.config.replay.RecordedHost;
 
-/** Files on the machine of the recorded cases, which is node1. */
+/** Sample files for the machine of the recorded cases, which is node1. */
 final class Samples {
     static final String PATH = "/etc/corosync/corosync.conf";
 
-    /** Without errors and warnings. */
+    /** A file without errors or warnings. */
     static final String GOOD = """
             totem {
                 version: 2
@@ -48,7 +48,11 @@ final class Samples {
         return host;
     }
 
-    /** @param pairs what is replaced in {@link #GOOD}, and by what */
+    /**
+     * Returns an edited copy of the good file.
+     *
+     * @param pairs the texts to replace in {@link #GOOD}, each followed by its replacement
+     */
     static String edited(String... pairs) {
         String text = GOOD;
         for (int i = 0; i < pairs.length; i += 2) {

@@ -51,7 +51,10 @@ class KeysTest {
         assertThat(KeyValues.of(new Cmap(), nodes).violation()).isNull();
     }
 
-    /** The reader of this section has defaults of its own, as its subsections inherit. */
+    /**
+     * The logging reader has its own defaults, because its subsections inherit values. They must match the
+     * descriptions.
+     */
     @Test
     void theDefaultsOfLoggingAreThoseOfItsReader() {
         KeyValues described = KeyValues.defaults();

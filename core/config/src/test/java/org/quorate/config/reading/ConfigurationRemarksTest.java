@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.IpAddress;
 import org.quorate.config.replay.RecordedHost;
 
-/** Files that are valid and do not do what they say. */
+/** Tests the warnings about files that are valid but do not have the intended effect. */
 class ConfigurationRemarksTest {
     private static final String FILE = "/c/corosync.conf";
 
@@ -38,10 +38,10 @@ class ConfigurationRemarksTest {
             quoteCharacter = '`',
             value = {
                 "interface {;ringnumber: 1;mcastport: 5500;}  || totem.interface.ringnumber is not known",
-                "tokn: 5000                                   || totem.tokn is not known and has no effect; is token meant?",
+                "tokn: 5000                                   || totem.tokn is not known and has no effect; did you mean token?",
                 "token_retransmits_before_loss: 10            || `totem.token_retransmits_before_loss is not known`",
                 "| nozzle {;name: nz0;}                        | nozzle has no effect",
-                "| quorum {;expected-votes: 2;}                | quorum.expected-votes is not known and has no effect; is expected_votes meant?"
+                "| quorum {;expected-votes: 2;}                | quorum.expected-votes is not known and has no effect; did you mean expected_votes?"
             })
     void whatHasNoEffectIsNamedWithTheRemedy(String totem, String more, String remark) {
         List<String> remarks = remarks(totem == null ? "" : totem, more == null ? "" : more, "10.0.0.1", "10.0.0.2");
@@ -52,8 +52,8 @@ class ConfigurationRemarksTest {
     void anOwnNameThatStandsForLoopbackKeepsTheNodeAlone() {
         assertThat(remarks("", "", "n1", "10.0.0.2"))
                 .containsExactly(
-                        "ring0_addr of this node: n1 is 127.0.1.1, a loopback address, at which no other machine finds"
-                                + " it, so that this node stays alone. Correct the line of n1 in /etc/hosts (installers write 127.0.1.1"
+                        "ring0_addr of this node: n1 is 127.0.1.1, a loopback address, which no other machine can"
+                                + " reach, so this node stays alone. Correct the line of n1 in /etc/hosts (installers write 127.0.1.1"
                                 + " there), or write the address itself as ring0_addr");
         assertThat(remarks("", "", "10.0.0.1", "127.0.0.2"))
                 .singleElement()

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One recorded run of {@code corosync -t}.
  *
- * @param hostName of uname(2)
- * @param conf bytes of the file, {@code null} for none
- * @param extraFiles content by path
- * @param installedAs path of the file
- * @param argv command line, program name first
- * @param exit status; negative when a signal ended the original
+ * @param hostName the node name from uname(2)
+ * @param conf the bytes of the file, or {@code null} if there is none
+ * @param extraFiles the content of other files, by path
+ * @param installedAs the path of the file
+ * @param argv the command line, starting with the program name
+ * @param exit the exit status; negative if corosync was killed by a signal
  */
 public record ConfTestCase(
         String name,

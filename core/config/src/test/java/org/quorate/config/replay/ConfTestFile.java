@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads recorded cases from the JSON format of the vectors, and says exactly what is wrong with a file of another. */
+/**
+ * Reads recorded cases from the JSON format of the test vectors, and reports exactly what is wrong with a malformed
+ * file.
+ */
 public final class ConfTestFile {
     private final String where;
     private final JsonNode node;
@@ -30,7 +33,7 @@ public final class ConfTestFile {
         this.node = node;
     }
 
-    /** All cases of a list. */
+    /** Reads all cases of a JSON list. */
     public static List<ConfTestCase> read(String json) throws Malformed {
         JsonNode list = parse(json);
         if (!list.isArray() || list.isEmpty()) {

@@ -12,7 +12,10 @@ public final class ConfTestReplay {
 
     private ConfTestReplay() {}
 
-    /** Exit status, stdout and each line of stderr that differ; time stamps may. Empty if all is the same. */
+    /**
+     * Returns the differences in exit status, stdout and each line of stderr, ignoring timestamps. The list is empty if
+     * there are none.
+     */
     public static List<String> differences(ConfTestCase recorded) {
         ConfigurationTest.Outcome outcome = run(recorded);
         if (recorded.exit() < 0) {
@@ -48,7 +51,7 @@ public final class ConfTestReplay {
         }
     }
 
-    /** With the files of the case. */
+    /** Returns a machine that has the files of the case. */
     public static RecordedHost machine(ConfTestCase recorded) {
         RecordedHost host = RecordedHost.node1(recorded.hostName());
         host.addFile("/etc/corosync/.keep", new byte[0]);
@@ -68,7 +71,7 @@ public final class ConfTestReplay {
         });
     }
 
-    /** Of the file that is tested. */
+    /** Returns the path of the file that is tested. */
     public static String path(ConfTestCase recorded) {
         int option = recorded.argv().indexOf("-c");
         return option < 0 || option + 1 == recorded.argv().size()
@@ -76,7 +79,7 @@ public final class ConfTestReplay {
                 : recorded.argv().get(option + 1);
     }
 
-    /** The original aborts on a bad 64 bit number; later versions refuse it as the parser does any other. */
+    /** corosync 3.1.7 aborts on an invalid 64-bit number. Later versions reject it like any other invalid number. */
     private static boolean isRefusedNumber(ConfTestCase recorded, ConfigurationTest.Outcome outcome) {
         return outcome.exitStatus() == 8
                 && outcome.stderr().startsWith("parser error: " + path(recorded))

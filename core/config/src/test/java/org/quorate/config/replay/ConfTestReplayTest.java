@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The recorded configurations, and how a file of other ones is answered. */
+/** Replays the recorded configurations, and tests how other case files are handled. */
 class ConfTestReplayTest {
     @TempDir
     Path directory = Path.of("");

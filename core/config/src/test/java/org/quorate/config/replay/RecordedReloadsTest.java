@@ -30,15 +30,18 @@ import org.quorate.config.reading.LiveTotemValues;
 import org.quorate.config.reading.ReloadResult;
 import org.quorate.config.reading.RunningConfiguration;
 
-/** The recorded reload experiments, in their order, against one running map. */
+/** Replays the recorded reload experiments in order against one running map. */
 class RecordedReloadsTest {
     private static final String CONF = "/etc/corosync/corosync.conf";
 
-    /** What the original does not say. */
+    /** Matches the lines that only Quorate logs. */
     private static final Pattern OURS = Pattern.compile(
             "^Logging configuration is not valid|takes effect at the next start only$|^Link \\d stays on port");
 
-    /** Written by services, or left behind by the original's defects: flags and position after a failure, lagging ping timers. */
+    /**
+     * Matches keys that services write, or that corosync's bugs leave behind: flags and position after a failure, and
+     * stale ping timers.
+     */
     private static final Pattern OTHERS = Pattern.compile("(runtime\\.(members|votequorum)\\..*"
             + "|config\\..*"
             + "|nodelist\\.local_node_pos"
@@ -199,7 +202,7 @@ class RecordedReloadsTest {
                 .toList();
     }
 
-    /** Of the node that shows most: the original loses log lines during a reload. */
+    /** Returns the lines of the node that logged the most, because corosync loses log lines during a reload. */
     private static List<String> recordedCfgLines(JsonNode experiment) {
         List<String> longest = List.of();
         for (String log : List.of("log_node1", "log_node2", "log_node3")) {

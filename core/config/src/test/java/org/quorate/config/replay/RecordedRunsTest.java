@@ -17,7 +17,10 @@ import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.ReadStage;
 
-/** The map of a started daemon, recorded with corosync-cmapctl, against the map that reading the same file gives. */
+/**
+ * Compares the map of a running corosync, recorded with corosync-cmapctl, with the map that results from reading the
+ * same file.
+ */
 class RecordedRunsTest {
     private static final String VECTORS = "/vectors/config-tools/conf-run/";
 

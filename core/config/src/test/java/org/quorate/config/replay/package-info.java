@@ -1,4 +1,4 @@
-/** Replays recorded configuration tests of the original against this module. */
+/** Replays recorded runs of corosync's configuration test against this module. */
 @NullMarked
 package org.quorate.config.replay;
 
