@@ -9,7 +9,7 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 import org.quorate.services.framework.AddressBook;
 
-/** Node addresses as the node list of this moment has them. */
+/** Looks up node addresses in the current node list. */
 final class ConfiguredAddresses implements AddressBook {
     private ClusterConfiguration configuration;
 
@@ -52,7 +52,7 @@ final class ConfiguredAddresses implements AddressBook {
         return addresses;
     }
 
-    /** The {@code name} of the node, or empty. */
+    /** Returns the {@code name} of the node, or an empty string. */
     String nameOf(int nodeId) {
         for (Member member : configuration.members()) {
             if (member.nodeId() == nodeId && member.name() != null) {

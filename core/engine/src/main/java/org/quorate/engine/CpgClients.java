@@ -20,14 +20,17 @@ import org.quorate.services.cpg.CpgService;
 import org.quorate.services.cpg.GroupName;
 import org.quorate.services.framework.ServiceId;
 
-/** The cpg clients of this node by the numbers their drivers gave them. */
+/** Manages the cpg clients of this node, which are identified by the numbers that their drivers assign. */
 final class CpgClients {
-    // client functions of cpg, for the gate (spec 30 §1.8)
+    // These are the ids of cpg's client functions, as the request gate needs them (spec 30 §1.8).
     private static final int JOIN = 0;
     private static final int LEAVE = 1;
     private static final int MULTICAST = 2;
 
-    /** For all clients together: as much as may wait for them at the control socket. */
+    /**
+     * The reassembly memory for all clients together, in bytes. It equals what may be queued for them at the control
+     * socket.
+     */
     private static final long ASSEMBLY_BYTES = 96 << 20;
 
     private final CpgService service;
@@ -36,7 +39,10 @@ final class CpgClients {
     private final Map<Long, CpgConnection> connections = new HashMap<>();
     private final Map<Long, Deliveries> deliveries = new TreeMap<>();
     private final FragmentAssembly.Budget budget = new FragmentAssembly.Budget(ASSEMBLY_BYTES);
-    /** Bytes of a message too long for one piece that are under way while its sender waits for room. */
+    /**
+     * The number of bytes of a fragmented message that were already sent, for each client that is waiting for queue
+     * space.
+     */
     private final Map<Long, Integer> fragmentsSent = new HashMap<>();
 
     private long lastClient;
@@ -89,8 +95,9 @@ final class CpgClients {
     }
 
     /**
-     * Cuts a message as libcpg does (spec 30 §3.7). When there is no room for the next fragment the caller tries the same
-     * message again, which goes on where it stopped; after a membership change it begins anew.
+     * Fragments a message as libcpg does (spec 30 §3.7). If there is no space for the next fragment, the caller retries
+     * the same message and sending resumes where it stopped. After a membership change it starts again from the
+     * beginning.
      */
     private StatusCode sendFragments(long client, CpgConnection connection, byte[] buffer, int offset, int length) {
         int sent = fragmentsSent.getOrDefault(client, 0);
@@ -133,7 +140,10 @@ final class CpgClients {
         return StatusCode.OK;
     }
 
-    /** A client under load is asked for again and again: found without boxing its number. */
+    /**
+     * Returns the connection of a client. The last lookup is cached, so that the number of a busy client is not boxed
+     * each time.
+     */
     private @Nullable CpgConnection find(long client) {
         if (lastConnection == null || client != lastClient) {
             lastClient = client;
@@ -142,7 +152,7 @@ final class CpgClients {
         return lastConnection;
     }
 
-    /** One client's events. */
+    /** Delivers the events of one client. */
     private final class Deliveries implements CpgListener {
         private final long client;
         private final FragmentAssembly assembly = new FragmentAssembly(budget);
@@ -182,7 +192,10 @@ final class CpgClients {
             }
         }
 
-        /** Not simply this one: the memory may have gone to another group. */
+        /**
+         * Cuts off the client that holds the most reassembly memory. That may be a client of another group instead of
+         * this one.
+         */
         private void cutOffLargest(String reason) {
             Deliveries largest = this;
             for (Deliveries other : deliveries.values()) {
@@ -204,7 +217,7 @@ final class CpgClients {
 
         @Override
         public void onTotemConfiguration(RingId ringId, int[] members) {
-            // subscribers hear of rings by NodeEvent.RingFormed
+            // Subscribers learn about rings through NodeEvent.RingFormed.
         }
     }
 }

@@ -6,7 +6,7 @@ import org.quorate.services.cpg.CpgMember;
 /**
  * A membership change of a closed process group (spec 30 §3.5).
  *
- * @param members after the change, by node id, then pid
+ * @param members the members after the change, sorted by node id and then by pid
  */
 public record CpgConfiguration(List<CpgMember> members, List<CpgMember> left, List<CpgMember> joined) {
     public CpgConfiguration {

@@ -4,7 +4,10 @@ import java.util.List;
 import org.quorate.base.RandomSource;
 import org.quorate.totem.Totem;
 
-/** Hands the machine a new exit notice whenever the ring, the links or the key have changed (docs/operating/failures.md#crashed). */
+/**
+ * Publishes a new exit notice to the host whenever the ring, the links or the key have changed
+ * (docs/operating/failures.md#crashed).
+ */
 final class ExitNoticePublisher {
     private final KnetNetwork network;
     private final Totem totem;
@@ -21,13 +24,16 @@ final class ExitNoticePublisher {
         this.outputs = outputs;
     }
 
-    /** Draws this process's incarnation, before totem starts. */
+    /** Chooses the random incarnation number of this process. It must be called before Totem starts. */
     void start() {
         totem.setIncarnation(random.nextLong() | 1);
         isActive = true;
     }
 
-    /** For the end of each input, so the ring sequence in the notice is on the disk already and no later process can have it again. */
+    /**
+     * Publishes the notice if it is out of date. It is called at the end of each input, so the ring sequence in the
+     * notice is already on disk and no later process can reuse it.
+     */
     void update() {
         if (isActive && (ringSeq != totem.ringId().seq() || networkChanges != network.changes())) {
             ringSeq = totem.ringId().seq();

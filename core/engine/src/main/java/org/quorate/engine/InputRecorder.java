@@ -4,11 +4,11 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.StatusCode;
 
 /**
- * Is told of every input that can change a node, before it is handled, and when it has been. Inputs that are frequent come as
- * arguments, so that telling of them costs no allocation. Arrays are valid until {@link #handled}.
+ * Is notified before and after a node handles each input that can change its state. Frequent inputs are passed as plain
+ * arguments, so that recording them allocates nothing. Arrays are valid until {@link #handled}.
  */
 public interface InputRecorder {
-    /** Keeps nothing. */
+    /** A recorder that discards everything. */
     InputRecorder NONE = new InputRecorder() {
         @Override
         public void datagram(long nanos, int link, IpAddress source, int port, byte[] buffer, int offset, int length) {}
@@ -43,39 +43,39 @@ public interface InputRecorder {
         public void handled() {}
     };
 
-    /** {@link Node#onDatagram}. */
+    /** Records a call of {@link Node#onDatagram}. */
     void datagram(long nanos, int link, IpAddress source, int port, byte[] buffer, int offset, int length);
 
-    /** {@link Node#onTimers}, if there is something to do. */
+    /** Records a call of {@link Node#onTimers} in which a timer is due. */
     void timers(long nanos);
 
-    /** {@link Node#cpgSend}. */
+    /** Records a call of {@link Node#cpgSend}. */
     void cpgSend(long nanos, long client, byte[] buffer, int offset, int length);
 
-    /** {@link Node#clientRequest}. */
+    /** Records a call of {@link Node#clientRequest}. */
     void clientRequest(long nanos, LocalClient client, int id, byte[] buffer, int offset, int length);
 
-    /** Any other. */
+    /** Records any other input. */
     void input(long nanos, NodeInput input);
 
-    /** Within an input: a client's session ends, because its service is unloaded. */
+    /** Records that a client's session ends during an input, because its service is being unloaded. */
     void clientClosedInside(LocalClient client);
 
-    /** Within an input: a reply or an event for a local client, in two parts. */
+    /** Records a reply or an event that a local client is sent during an input. It is passed in two parts. */
     void clientOutput(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength);
 
     /**
-     * Within an input: something outside of the node that decides what a request does to it, for example whether a client has
-     * fallen behind with reading.
+     * Records an external condition that affects how the node handles the current request, for example whether a client
+     * has fallen behind with reading.
      *
-     * @param now how it is
-     * @return how it is to be taken: as it is, or as it was when the input was recorded
+     * @param now the current value of the condition
+     * @return the value to use: the current one, or the recorded one during a replay
      */
     boolean fact(boolean now);
 
-    /** Within an input: what a request is answered with. */
+    /** Records the status with which the current request is answered. */
     void answered(StatusCode status);
 
-    /** The input has been handled; its outputs are out. */
+    /** Signals that the input has been handled and all its outputs have been emitted. */
     void handled();
 }

@@ -6,7 +6,10 @@ import org.quorate.services.framework.MemberLeases;
 import org.quorate.services.votequorum.QuorumLease;
 import org.quorate.totem.Totem;
 
-/** Connects the leases that knet keeps with the quorum service that decides by them, and with totem, which carries the decisions out. */
+/**
+ * Connects the leases that knet tracks to the quorum service, which bases decisions on them, and to Totem, which
+ * carries out those decisions.
+ */
 final class KnetLeases implements MemberLeases {
     private final Leases leases;
     private final Totem totem;

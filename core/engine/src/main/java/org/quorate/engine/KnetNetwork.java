@@ -15,7 +15,7 @@ import org.quorate.knet.StatisticVisitor;
 import org.quorate.totem.LossRepair;
 import org.quorate.totem.TotemTransport;
 
-/** Totem over knet: data channel 0 (spec 20 §8). */
+/** Carries Totem over data channel 0 of knet (spec 20 §8). */
 final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     private static final int CHANNEL = 0;
 
@@ -42,7 +42,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
         return knet.leases();
     }
 
-    // ---- totem's way down
+    // ---- Sending for Totem
 
     @Override
     public void unicast(int targetNodeId, byte[] buffer, int offset, int length) {
@@ -89,19 +89,22 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
         return tellsDeafness() && knet.isDeafSince(nodeId, sinceNanos);
     }
 
-    // ---- the exit notice
+    // ---- Exit notice
 
-    /** Counts the changes of the configuration and of the key for sending, after each of which prepared datagrams are out of date. */
+    /**
+     * Returns how often the configuration or the sending key has changed. Each change makes prepared datagrams out of
+     * date.
+     */
     int changes() {
         return changes;
     }
 
-    /** The datagrams of this notice for these nodes; none with {@code fast_failover: no}. */
+    /** Returns the datagrams that carry this notice to these nodes. There are none with {@code fast_failover: no}. */
     List<PreparedDatagram> prepareExitNotice(byte[] notice, int[] nodeIds) {
         return announcesExit ? knet.prepareExitMessage(CHANNEL, notice, nodeIds) : List.of();
     }
 
-    // ---- the rest is knet's own
+    // ---- Delegation to knet
 
     private KnetParameters parameters(ClusterConfiguration configuration) {
         return configuration.knet().with(behavior.detection(configuration.knet().detection()));
@@ -138,7 +141,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
 
     @Override
     public void onSendError(int link, int hostId, SendError kind, int kernelMtu, int lost) {
-        // what is too big is how knet finds the size that is not
+        // Oversized packets are a normal part of knet's path MTU discovery, so they do not count as failures.
         if (lost > 0 && kind != SendError.MESSAGE_TOO_BIG) {
             failures.count(link, hostId, kind, lost);
         }

@@ -4,7 +4,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.knet.KnetListener;
 import org.quorate.totem.Totem;
 
-/** Hands what knet receives, and who has departed, to totem; link states go to subscribers only (spec 10 §12.5). */
+/**
+ * Passes received messages and failed peers from knet to Totem. Link state changes only go to subscribers (spec 10
+ * §12.5).
+ */
 final class LinkDelivery implements KnetListener {
     private static final int TOTEM_CHANNEL = 0;
 
@@ -57,6 +60,6 @@ final class LinkDelivery implements KnetListener {
 
     @Override
     public void onDataMtuChanged(int mtu) {
-        // totem's packets are of fixed size, knet cuts them (spec 10 §12.7)
+        // Totem's packets have a fixed size, and knet fragments them (spec 10 §12.7).
     }
 }

@@ -3,8 +3,8 @@ package org.quorate.engine;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * A client that calls a service itself.
+ * Identifies a client that calls a service directly.
  *
- * @param number tells the clients of one service apart, those that are gone too
+ * @param number distinguishes the clients of one service, including those that have disconnected
  */
 public record LocalClient(ServiceId service, long number) {}

@@ -35,18 +35,20 @@ import org.quorate.totem.RingObserver;
 import org.quorate.totem.Totem;
 
 /**
- * One cluster node as a deterministic object: datagrams, expired time and client requests go in, datagrams, records to store, log
- * lines and events come out through {@link NodeOutputs}. It reads no clock, opens no socket and starts no thread; the same
- * inputs with the same random source give the same outputs, byte for byte.
+ * One cluster node as a deterministic state machine. Its inputs are datagrams, timer expirations and client requests.
+ * Its outputs, through {@link NodeOutputs}, are datagrams, records to store, log lines and events. It reads no clock,
+ * opens no socket and starts no thread. The same inputs with the same random source give the same outputs, byte for
+ * byte.
  *
- * <p>Belongs to one thread. Every input carries the time at which it happens, in ns on a monotonic clock that never is negative;
- * time going back is ignored. After any input ask {@link #nextDeadlineNanos()} again.
+ * <p>A node is confined to one thread. Every input carries the time at which it happens, in ns on a monotonic clock
+ * that is never negative. Time that goes backward is ignored. Callers must query {@link #nextDeadlineNanos()} again
+ * after every input.
  *
- * <p>An exception inside is a broken invariant: the node stops at once and says where, because a dead node is safe and a wrong
- * one is not.
+ * <p>An internal exception means that an invariant is violated. The node then stops immediately and logs the location,
+ * because a dead node is safe and an incorrect one is not.
  */
 public final class Node {
-    /** Links are configured this long after the start (spec 10 §12.2). */
+    /** The delay between the start and the configuration of the links (spec 10 §12.2). */
     private static final long LINKS_DELAY_NANOS = 100_000_000;
 
     private static final int FATAL_STATUS = 15;
@@ -74,11 +76,11 @@ public final class Node {
     private @Nullable ConfigurationError startError;
 
     /**
-     * A node nobody records.
+     * Creates a node whose inputs are not recorded.
      *
-     * @param configuration validated and {@linkplain #unsupported supported}
-     * @param cmap holds all keys of the same file; the node adds the runtime keys
-     * @throws IllegalArgumentException if it is not supported
+     * @param configuration a validated and {@linkplain #unsupported supported} configuration
+     * @param cmap all keys of the same file; the node adds the runtime keys
+     * @throws IllegalArgumentException if the configuration is not supported
      */
     public Node(
             ClusterConfiguration configuration,
@@ -90,9 +92,11 @@ public final class Node {
     }
 
     /**
-     * @param configuration validated and {@linkplain #unsupported supported}
-     * @param cmap holds all keys of the same file; the node adds the runtime keys
-     * @throws IllegalArgumentException if it is not supported
+     * Creates a node.
+     *
+     * @param configuration a validated and {@linkplain #unsupported supported} configuration
+     * @param cmap all keys of the same file; the node adds the runtime keys
+     * @throws IllegalArgumentException if the configuration is not supported
      */
     public Node(ClusterConfiguration configuration, Cmap cmap, StoredState stored, NodeSurroundings surroundings) {
         ConfigurationError unsupported = unsupported(configuration);
@@ -168,7 +172,8 @@ public final class Node {
         delivery.connect(services, stopping);
         stopping.connect(services);
         services.quorum().addInternalListener((view, quorate, ringId) -> {
-            // votes that suffice are counted at the start already; nobody is told before there is a ring
+            // A node may have enough votes as soon as it starts, but subscribers are not notified before there is a
+            // ring.
             if (view.length > 0) {
                 outputs.event(new NodeEvent.QuorumChanged(
                         ringId, quorate, Arrays.stream(view).boxed().toList()));
@@ -182,9 +187,7 @@ public final class Node {
         ownMessages = new OwnMessages(timers, log, () -> !over && totem.runLocal());
     }
 
-    /**
-     * What a valid configuration asks for and a node cannot do; {@code null} if it can do all.
-     */
+    /** Returns an error if a valid configuration requires something that a node cannot do, otherwise {@code null}. */
     public static @Nullable ConfigurationError unsupported(ClusterConfiguration configuration) {
         for (LinkParameters link : configuration.knet().links()) {
             if (link.sctp()) {
@@ -196,23 +199,29 @@ public final class Node {
         return null;
     }
 
-    /** The configuration was refused before if it is unsafe and did not say so; then it must not be refused again. */
+    /**
+     * Returns whether the configuration explicitly allows unsafe quorum options. The reader has already rejected an
+     * unsafe one that does not, and one that does must not be rejected by the services.
+     */
     private static boolean allowsUnsafeQuorum(Cmap cmap) {
         return "yes".equals(cmap.getString("quorum.allow_unsafe_two_node"))
                 || "yes".equals(cmap.getString("quorum.allow_unsafe_auto_tie_breaker"));
     }
 
-    // ---- life
+    // ---- Lifecycle
 
-    /** Shows one observer the packets of the ring as this node sends and delivers them; changes nothing. */
+    /**
+     * Registers the single observer that sees the ring's packets as this node sends and delivers them. It does not
+     * affect the node.
+     */
     public void observeRing(RingObserver observer) {
         totem.observe(observer);
     }
 
-    /** Starts services, timers and, 100 ms later, the links. Once. */
+    /** Starts the services, the timers and, 100 ms later, the links. It may only be called once. */
     public void start(long nowNanos) {
         if (started) {
-            throw new IllegalStateException("a node is started once");
+            throw new IllegalStateException("a node can only be started once");
         }
         started = true;
         timers.setNow(nowNanos);
@@ -247,7 +256,10 @@ public final class Node {
         totem.start();
     }
 
-    /** Orderly stop by a signal: services are unloaded, a leave is sent, {@link NodeOutputs#exit} follows with status 0. */
+    /**
+     * Shuts down cleanly after a signal. The node unloads its services, sends a leave message and then calls
+     * {@link NodeOutputs#exit} with status 0.
+     */
     public void shutDown(long nowNanos) {
         if (begin(nowNanos) && !stopping.hasBegun()) {
             recorder.input(timers.nowNanos(), new NodeInput.ShutDown());
@@ -279,27 +291,27 @@ public final class Node {
         }
     }
 
-    /** Why a service refused the configuration during the start; {@code null} if none did. */
+    /** Returns why a service rejected the configuration during the start, or {@code null} if none did. */
     public @Nullable ConfigurationError startError() {
         return startError;
     }
 
-    /** After {@link NodeOutputs#exit}: inputs do nothing. */
+    /** Returns whether the node has called {@link NodeOutputs#exit}. From then on it ignores all inputs. */
     public boolean isOver() {
         return over;
     }
 
-    /** When {@link #onTimers} wants to be called, in ns; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #onTimers} must be called next, in ns, or {@link Long#MAX_VALUE} if no timer is running. */
     public long nextDeadlineNanos() {
         return over ? TimerQueue.NEVER : timers.nextDeadlineNanos();
     }
 
-    // ---- the network
+    // ---- Network inputs
 
     /**
-     * A datagram arrived. The buffer is free again when the call returns.
+     * Handles a received datagram. The buffer may be reused when the call returns.
      *
-     * @param link whose socket received it
+     * @param link the link whose socket received the datagram
      */
     public void onDatagram(long nowNanos, int link, IpAddress source, int port, byte[] buffer, int offset, int length) {
         if (begin(nowNanos)) {
@@ -315,7 +327,10 @@ public final class Node {
         }
     }
 
-    /** All timers due at this time expire; those that are armed meanwhile do so in a later input, due at once or not. */
+    /**
+     * Expires all timers that are due at this time. Timers that are armed during the call expire in a later input, even
+     * if they are due immediately.
+     */
     public void onTimers(long nowNanos) {
         if (begin(nowNanos) && timers.nextDeadlineNanos() <= timers.nowNanos()) {
             recorder.timers(timers.nowNanos());
@@ -332,11 +347,11 @@ public final class Node {
     }
 
     /**
-     * The kernel refused to send a datagram.
+     * Handles the kernel's refusal to send a datagram.
      *
-     * @param hostId {@link DatagramSender#GROUP} if it was for all
-     * @param kernelMtu bytes from the error queue, IP header included; 0 if unknown
-     * @param lost messages that did not leave, 0 if the kernel only told more about an earlier one
+     * @param hostId the destination, or {@link DatagramSender#GROUP} if the datagram was for all nodes
+     * @param kernelMtu the MTU from the error queue in bytes, including the IP header; 0 if unknown
+     * @param lost the number of messages that were not sent; 0 if the kernel only added details about an earlier error
      */
     public void onSendError(long nowNanos, int link, int hostId, SendError kind, int kernelMtu, int lost) {
         if (begin(nowNanos)) {
@@ -353,11 +368,11 @@ public final class Node {
     }
 
     /**
-     * An ICMP error came back that means the peer is not there (spec 10 §11.2).
+     * Handles an ICMP error that means that the peer is unreachable (spec 10 §11.2).
      *
-     * @param destination of the datagram that caused it
-     * @param offender who sent the error
-     * @param text of the errno
+     * @param destination the destination of the datagram that caused the error
+     * @param offender the sender of the error
+     * @param text the description of the errno
      */
     public void onPeerError(long nowNanos, int link, IpAddress destination, IpAddress offender, String text) {
         if (begin(nowNanos)) {
@@ -374,11 +389,11 @@ public final class Node {
     }
 
     /**
-     * The thread that runs this node was not scheduled when it should have been (spec 50 §22.7).
+     * Handles a stall: the thread that runs this node was not scheduled when it should have been (spec 50 §22.7).
      *
-     * @param epochMillis wall clock, for the record
-     * @param gapNanos time between two runs
-     * @param thresholdNanos up to which a gap is no matter
+     * @param epochMillis the wall-clock time, for the log and the statistics
+     * @param gapNanos the time between two runs
+     * @param thresholdNanos the longest gap that is tolerated
      */
     public void onSchedulingGap(long nowNanos, long epochMillis, long gapNanos, long thresholdNanos) {
         if (begin(nowNanos)) {
@@ -398,9 +413,10 @@ public final class Node {
     }
 
     /**
-     * The clients of this node can take so much of what the ring's window lets all members send; the others are held to it.
+     * Sets how much of the traffic that the ring's window allows the clients of this node can consume. The other
+     * members are throttled to that share.
      *
-     * @param percent 0 to 100, as it is at the start
+     * @param percent the share, from 0 to 100; it is initially 100
      */
     public void openWindow(long nowNanos, int percent) {
         if (begin(nowNanos)) {
@@ -416,26 +432,29 @@ public final class Node {
         }
     }
 
-    // ---- requests of clients and tools; the answer is the return value unless said otherwise
+    // ---- Requests from clients and tools. The answer is the return value unless stated otherwise.
 
-    /** The answer to a request made of a node that is over or stopping. */
+    /** The answer to a request when the node has exited or is stopping. */
     private static final StatusCode GONE = StatusCode.LIBRARY;
 
-    /** {@link StatusCode#BAD_HANDLE} without votequorum. */
+    /** Sets the expected votes. Returns {@link StatusCode#BAD_HANDLE} if votequorum is not loaded. */
     public StatusCode setExpectedVotes(long nowNanos, int expectedVotes) {
         return request(nowNanos, new NodeInput.SetExpectedVotes(expectedVotes), () -> {
             return hasVotes() ? services.votequorum().setExpectedVotes(expectedVotes) : StatusCode.BAD_HANDLE;
         });
     }
 
-    /** {@link StatusCode#BAD_HANDLE} without votequorum; node id 0 is this node. */
+    /**
+     * Sets the votes of a node; node id 0 means this node. Returns {@link StatusCode#BAD_HANDLE} if votequorum is not
+     * loaded.
+     */
     public StatusCode setVotes(long nowNanos, int nodeId, int votes) {
         return request(nowNanos, new NodeInput.SetVotes(nodeId, votes), () -> {
             return hasVotes() ? services.votequorum().setVotes(nodeId, votes) : StatusCode.BAD_HANDLE;
         });
     }
 
-    /** Takes a registered quorum device away; {@link StatusCode#OK} also if there is none. */
+    /** Unregisters the quorum device. Returns {@link StatusCode#OK} even if none is registered. */
     public StatusCode unregisterQuorumDevice(long nowNanos) {
         return request(nowNanos, new NodeInput.UnregisterQuorumDevice(), () -> {
             if (!hasVotes()) {
@@ -450,7 +469,7 @@ public final class Node {
         return services.isLoaded(ServiceId.VOTEQUORUM);
     }
 
-    /** Ends another node, or this one, at once. */
+    /** Makes another node, or this one, exit immediately. */
     public StatusCode kill(long nowNanos, int nodeId, String reason) {
         return request(
                 nowNanos,
@@ -459,9 +478,10 @@ public final class Node {
     }
 
     /**
-     * Shuts this node down; the others are told it was the administrator. {@link NodeOutputs#shutdownDecided} says whether.
+     * Requests a shutdown of this node, and notifies the other nodes that the administrator asked for it.
+     * {@link NodeOutputs#shutdownDecided} reports whether the request was accepted.
      *
-     * @param force nobody is asked
+     * @param force whether to shut down without asking the clients that may veto it
      */
     public StatusCode shutDownByRequest(long nowNanos, long client, boolean force) {
         int flags = force ? ShutdownNegotiation.IMMEDIATE : ShutdownNegotiation.REQUEST;
@@ -472,7 +492,9 @@ public final class Node {
         });
     }
 
-    /** Every node reads its configuration file again; {@link NodeOutputs#reloadDone} tells this node's result. */
+    /**
+     * Makes every node reload its configuration file. {@link NodeOutputs#reloadDone} reports the result on this node.
+     */
     public StatusCode reload(long nowNanos, long client) {
         return request(nowNanos, new NodeInput.Reload(client), () -> {
             services.cfg().reload(status -> outputs.reloadDone(client, status.number()));
@@ -480,7 +502,10 @@ public final class Node {
         });
     }
 
-    /** For a client, so read-only keys are refused with {@link StatusCode#ACCESS}. Also takes {@code stats.clear.*}. */
+    /**
+     * Sets a key on behalf of a client, so read-only keys are rejected with {@link StatusCode#ACCESS}. It also accepts
+     * {@code stats.clear.*}.
+     */
     public StatusCode setCmap(long nowNanos, String key, CmapValue value) {
         return request(nowNanos, new NodeInput.SetCmap(key, value), () -> {
             if (StatsMap.isClearKey(key)) {
@@ -490,7 +515,7 @@ public final class Node {
         });
     }
 
-    /** For a client, as {@link #setCmap}. */
+    /** Deletes a key on behalf of a client, with the same access check as {@link #setCmap}. */
     public StatusCode deleteCmap(long nowNanos, String key) {
         return request(
                 nowNanos,
@@ -521,13 +546,13 @@ public final class Node {
         }
     }
 
-    // ---- local clients that call the services themselves
+    // ---- Local clients that call the services directly
 
     /**
-     * A client of a service's library has connected, as one input.
+     * Handles a new connection from a service's client library, as one input.
      *
-     * @param bufferBytes largest message it takes
-     * @param connect makes its session; may call {@link #services()}
+     * @param bufferBytes the largest message that the client accepts
+     * @param connect creates the client's session; it may call {@link #services()}
      */
     public void clientOpened(long nowNanos, LocalClient client, int bufferBytes, Runnable connect) {
         if (begin(nowNanos)) {
@@ -539,10 +564,11 @@ public final class Node {
     }
 
     /**
-     * Handles a request of such a client as one input.
+     * Handles a request from a local client, as one input.
      *
-     * @param buffer the request as it came
-     * @param request handles it; may call {@link #services()} and what is asked of the node, nothing else of it
+     * @param buffer the request as it was received
+     * @param request handles the request; it may call {@link #services()} and the query methods, but no other method of
+     *     the node
      */
     public void clientRequest(
             long nowNanos, LocalClient client, int id, byte[] buffer, int offset, int length, Runnable request) {
@@ -553,9 +579,9 @@ public final class Node {
     }
 
     /**
-     * Such a client is gone, as one input.
+     * Handles the disconnection of a local client, as one input.
      *
-     * @param disconnect ends its session; may call {@link #services()}
+     * @param disconnect ends the client's session; it may call {@link #services()}
      */
     public void clientClosed(long nowNanos, LocalClient client, Runnable disconnect) {
         if (begin(nowNanos)) {
@@ -575,17 +601,23 @@ public final class Node {
         }
     }
 
-    /** The recorder of this node's inputs, to be told what its local clients get. */
+    /**
+     * Returns the recorder of this node's inputs. The caller must notify it of everything that is sent to local
+     * clients.
+     */
     public InputRecorder recorder() {
         return recorder;
     }
 
-    /** For requests of local clients. */
+    /** Returns the services, for handling the requests of local clients. */
     public Services services() {
         return services;
     }
 
-    /** Clears what a {@code stats.clear.*} key names; for requests of local clients. Other keys are read-only. */
+    /**
+     * Clears the statistics that a {@code stats.clear.*} key names, on behalf of a local client. All other keys are
+     * read-only.
+     */
     public StatusCode clearStatistics(String key) {
         if (!StatsMap.isClearKey(key)) {
             return StatusCode.ACCESS;
@@ -593,30 +625,32 @@ public final class Node {
         return stats.clear(key) ? StatusCode.OK : StatusCode.NOT_SUPPORTED;
     }
 
-    // ---- closed process groups
+    // ---- Closed process groups
 
     /**
-     * Joins a client to a group; it is in it when {@link NodeOutputs#cpgConfiguration} says so.
+     * Joins a client to a group. The client is a member once {@link NodeOutputs#cpgConfiguration} reports it.
      *
-     * @param client chosen by the caller, unique among the node's clients; one client is in one group
+     * @param client a number that the caller chooses and that is unique among the node's clients; a client is in at
+     *     most one group
      * @param pid the client's process id as the other members see it
-     * @param group name, 1..128 bytes
-     * @return {@link StatusCode#OK}, {@link StatusCode#TRY_AGAIN} while synchronising or full, {@link StatusCode#EXIST}
+     * @param group the group name, 1..128 bytes
+     * @return {@link StatusCode#OK}, {@link StatusCode#TRY_AGAIN} while the node is synchronizing or its queue is full,
+     *     or {@link StatusCode#EXIST}
      */
     public StatusCode cpgJoin(long nowNanos, long client, int pid, byte[] group) {
         return request(nowNanos, new NodeInput.CpgJoin(client, pid, group), () -> cpgClients.join(client, pid, group));
     }
 
-    /** {@link StatusCode#NOT_EXIST} if the client has not joined. */
+    /** Removes a client from its group. Returns {@link StatusCode#NOT_EXIST} if the client has not joined. */
     public StatusCode cpgLeave(long nowNanos, long client) {
         return request(nowNanos, new NodeInput.CpgLeave(client), () -> cpgClients.leave(client));
     }
 
     /**
-     * Sends to the client's group, itself included, in total order. The bytes are copied.
+     * Sends a message in total order to the client's group, including the client itself. The bytes are copied.
      *
-     * @return {@link StatusCode#OK}, {@link StatusCode#TRY_AGAIN} if there is no room now, {@link StatusCode#NOT_EXIST} if the
-     *     client has not joined
+     * @return {@link StatusCode#OK}, {@link StatusCode#TRY_AGAIN} if the queue is full, or {@link StatusCode#NOT_EXIST}
+     *     if the client has not joined
      */
     public StatusCode cpgSend(long nowNanos, long client, byte[] buffer, int offset, int length) {
         if (!begin(nowNanos)) {
@@ -636,25 +670,25 @@ public final class Node {
         }
     }
 
-    /** The client is gone; the group sees its process go down (reason 5). */
+    /** Handles the disconnection of a client. The group sees its process go down (reason 5). */
     public void cpgDisconnect(long nowNanos, long client) {
         StatusCode ignored =
                 request(nowNanos, new NodeInput.CpgDisconnect(client), () -> cpgClients.disconnect(client));
     }
 
-    /** Whether a {@link #cpgSend} of this many bytes would be taken now. */
+    /** Returns whether a {@link #cpgSend} of this many bytes would be accepted now. */
     public boolean hasRoomFor(int bytes) {
         return !over && cpgClients.hasRoomFor(bytes);
     }
 
-    // ---- what the node can be asked at any time; no input, changes nothing
+    // ---- Queries. They may be called at any time, are not inputs and change nothing.
 
-    /** As configured now. */
+    /** Returns the configuration that is currently in effect. */
     public ClusterConfiguration configuration() {
         return reconfiguration.current();
     }
 
-    /** The live map; read it, change it only through inputs. */
+    /** Returns the live configuration map. Callers may read it, but must change it only through inputs. */
     public Cmap cmap() {
         return cmap;
     }
@@ -663,34 +697,34 @@ public final class Node {
         return reports.quorum();
     }
 
-    /** All members of the node list, ascending by node id. */
+    /** Returns all members of the node list, in ascending order of node id. */
     public List<PeerStatus> peers() {
         return reports.peers();
     }
 
-    /** What the network knows of every host, this one included. */
+    /** Returns the network status of every host, including this one. */
     public List<HostStatus> hosts() {
         return network.hostStatus();
     }
 
-    /** How full the ring's send queue is: how fast clients may send. */
+    /** Returns how full the ring's send queue is, which determines how fast clients may send. */
     public QueueLevel queueLevel() {
         return totem.queueLevel();
     }
 
-    /** The stats map with its values of this moment: keys that start with {@code prefix} (spec 50 §11). */
+    /** Returns the current values of the keys in the stats map that start with {@code prefix} (spec 50 §11). */
     public SortedMap<String, CmapValue> stats(String prefix) {
         return stats.withPrefix(prefix);
     }
 
-    // ---- every input
+    // ---- Steps common to all inputs
 
     private boolean begin(long nowNanos) {
         timers.setNow(nowNanos);
         return started && !over;
     }
 
-    /** What an input made this node say to itself is part of the input. */
+    /** Completes an input. The messages that it made this node send to itself are handled as part of the same input. */
     private void finishInput() {
         ownMessages.handle();
         if (exitNotice != null) {
@@ -700,7 +734,7 @@ public final class Node {
     }
 
     /**
-     * Looks at the invariants that are cheap, as each input does at its end.
+     * Checks the cheap invariants, as each input does when it ends.
      *
      * @throws org.quorate.base.BrokenInvariant if one does not hold
      */
@@ -710,7 +744,8 @@ public final class Node {
     }
 
     /**
-     * Looks at the invariants that take long or count on honest peers; between inputs, and changes nothing.
+     * Checks the invariants that are expensive or that assume honest peers. It must be called between inputs, and
+     * changes nothing.
      *
      * @throws org.quorate.base.BrokenInvariant if one does not hold
      */
@@ -719,7 +754,10 @@ public final class Node {
         services.audit();
     }
 
-    /** How many inputs in a row could not end, because this node had ever more to say to itself; 0 in a sound node. */
+    /**
+     * Returns how many consecutive inputs could not finish because this node kept sending messages to itself. It is 0
+     * in a healthy node.
+     */
     public int unfinishedInputs() {
         return ownMessages.pauses();
     }

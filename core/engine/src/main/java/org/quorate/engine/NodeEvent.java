@@ -3,9 +3,11 @@ package org.quorate.engine;
 import java.util.List;
 import org.quorate.base.RingId;
 
-/** What subscribers of a node are told, in the order it happened. Node ids are unsigned. */
+/**
+ * An event that is delivered to the subscribers of a node, in the order in which it happened. Node ids are unsigned.
+ */
 public sealed interface NodeEvent {
-    /** A new ring is in operation; its services are not yet synchronised. */
+    /** A new ring is operational, but its services are not yet synchronized. */
     record RingFormed(RingId ringId, List<Integer> members, List<Integer> joined, List<Integer> left)
             implements NodeEvent {
         public RingFormed {
@@ -15,13 +17,16 @@ public sealed interface NodeEvent {
         }
     }
 
-    /** All services of the ring's members agree; the ring is the one told of last, even if the next is being formed. */
+    /**
+     * The services of all members of the ring have synchronized. The ring is the one that was reported last, even if
+     * the next one is already being formed.
+     */
     record Synchronized(RingId ringId) implements NodeEvent {}
 
     /**
-     * The quorum calculation ran; {@code quorate} may be what it was.
+     * Quorum was recalculated; {@code quorate} may be unchanged.
      *
-     * @param members never empty: nothing is decided for nobody
+     * @param members the members; never empty, because quorum is not reported before there is a ring
      */
     record QuorumChanged(RingId ringId, boolean quorate, List<Integer> members) implements NodeEvent {
         public QuorumChanged {
@@ -29,12 +34,12 @@ public sealed interface NodeEvent {
         }
     }
 
-    /** Votes were counted, which changed them, what is expected, or nothing. */
+    /** The votes were recounted. The votes, the expected votes or neither may have changed. */
     record VotesCounted() implements NodeEvent {}
 
     /** One link to another node came up or went down. */
     record LinkChanged(int nodeId, int link, boolean up) implements NodeEvent {}
 
-    /** Another node can be reached over at least one link, or over none. */
+    /** Another node became reachable over at least one link, or unreachable over all links. */
     record ReachabilityChanged(int nodeId, boolean reachable) implements NodeEvent {}
 }

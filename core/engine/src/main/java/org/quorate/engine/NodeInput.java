@@ -4,83 +4,86 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.knet.SendError;
 
-/** One call of a {@link Node} that can change it, as data. The members are the arguments of the method named. */
+/**
+ * A call that can change a {@link Node}, represented as data. The components of each record are the arguments of the
+ * method that it names.
+ */
 public sealed interface NodeInput {
-    /** {@link Node#start}. */
+    /** A call of {@link Node#start}. */
     record Start() implements NodeInput {}
 
     /**
-     * {@link Node#onDatagram}.
+     * A call of {@link Node#onDatagram}.
      *
-     * @param length bytes on the wire
-     * @param content the datagram; or the packet in clear, if the node could open it
+     * @param length the number of bytes on the wire
+     * @param content the decrypted packet if the node could decrypt it, otherwise the datagram
      */
     record Datagram(int link, IpAddress source, int port, int length, byte[] content) implements NodeInput {}
 
-    /** {@link Node#onTimers}. */
+    /** A call of {@link Node#onTimers}. */
     record Timers() implements NodeInput {}
 
-    /** {@link Node#onSendError}. */
+    /** A call of {@link Node#onSendError}. */
     record SendRefused(int link, int hostId, SendError kind, int kernelMtu, int lost) implements NodeInput {}
 
-    /** {@link Node#onPeerError}. */
+    /** A call of {@link Node#onPeerError}. */
     record PeerError(int link, IpAddress destination, IpAddress offender, String text) implements NodeInput {}
 
-    /** {@link Node#onSchedulingGap}. */
+    /** A call of {@link Node#onSchedulingGap}. */
     record SchedulingGap(long epochMillis, long gapNanos, long thresholdNanos) implements NodeInput {}
 
-    /** {@link Node#openWindow}. */
+    /** A call of {@link Node#openWindow}. */
     record OpenWindow(int percent) implements NodeInput {}
 
-    /** {@link Node#shutDown}. */
+    /** A call of {@link Node#shutDown}. */
     record ShutDown() implements NodeInput {}
 
-    /** {@link Node#setExpectedVotes}. */
+    /** A call of {@link Node#setExpectedVotes}. */
     record SetExpectedVotes(int expectedVotes) implements NodeInput {}
 
-    /** {@link Node#setVotes}. */
+    /** A call of {@link Node#setVotes}. */
     record SetVotes(int nodeId, int votes) implements NodeInput {}
 
-    /** {@link Node#unregisterQuorumDevice}. */
+    /** A call of {@link Node#unregisterQuorumDevice}. */
     record UnregisterQuorumDevice() implements NodeInput {}
 
-    /** {@link Node#kill}. */
+    /** A call of {@link Node#kill}. */
     record Kill(int nodeId, String reason) implements NodeInput {}
 
-    /** {@link Node#shutDownByRequest}. */
+    /** A call of {@link Node#shutDownByRequest}. */
     record ShutDownByRequest(long client, boolean force) implements NodeInput {}
 
-    /** {@link Node#reload}. */
+    /** A call of {@link Node#reload}. */
     record Reload(long client) implements NodeInput {}
 
-    /** {@link Node#setCmap}. */
+    /** A call of {@link Node#setCmap}. */
     record SetCmap(String key, CmapValue value) implements NodeInput {}
 
-    /** {@link Node#deleteCmap}. */
+    /** A call of {@link Node#deleteCmap}. */
     record DeleteCmap(String key) implements NodeInput {}
 
-    /** {@link Node#cpgJoin}. */
+    /** A call of {@link Node#cpgJoin}. */
     record CpgJoin(long client, int pid, byte[] group) implements NodeInput {}
 
-    /** {@link Node#cpgLeave}. */
+    /** A call of {@link Node#cpgLeave}. */
     record CpgLeave(long client) implements NodeInput {}
 
-    /** {@link Node#cpgSend}. */
+    /** A call of {@link Node#cpgSend}. */
     record CpgSend(long client, byte[] message) implements NodeInput {}
 
-    /** {@link Node#cpgDisconnect}. */
+    /** A call of {@link Node#cpgDisconnect}. */
     record CpgDisconnect(long client) implements NodeInput {}
 
     /**
-     * {@link Node#clientOpened}.
+     * A call of {@link Node#clientOpened}.
      *
-     * @param bufferBytes largest message the client takes
+     * @param bufferBytes the largest message that the client accepts
      */
     record ClientOpened(LocalClient client, int bufferBytes) implements NodeInput {}
 
-    /** {@link Node#clientRequest}. */
+    /** A call of {@link Node#clientRequest}. */
     record ClientRequest(LocalClient client, int id, byte[] message) implements NodeInput {}
 
-    /** {@link Node#clientClosed}. */
+    /** A call of {@link Node#clientClosed}. */
     record ClientClosed(LocalClient client) implements NodeInput {}
 }

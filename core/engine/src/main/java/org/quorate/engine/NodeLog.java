@@ -35,7 +35,7 @@ final class NodeLog implements Log {
             return;
         }
         LogEvent event = new LogEvent(timers.nowNanos(), subsystem, level, template, List.of(arguments), data);
-        // rendered by another thread, later: what it says must not change until then
+        // Another thread renders the event later, so mutable arguments must be formatted now.
         outputs.log(isConstant(arguments) ? event : event.withText(event.text()));
     }
 

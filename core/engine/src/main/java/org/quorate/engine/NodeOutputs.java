@@ -10,92 +10,105 @@ import org.quorate.knet.PreparedDatagram;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * Everything a node does to the world. Called only while an input is handled, by the thread that made the input. The order of
- * calls is the order of effects: a datagram handed out after a {@code store…} call may leave only when the record is durable. An
- * implementation must not call back into the node; what it learns is a later input.
+ * Receives all side effects of a node. Its methods are only called while an input is being handled, on the thread that
+ * supplied the input. Effects must happen in the order of the calls: a datagram that is passed after a {@code store…}
+ * call may only be sent once the record is durable. An implementation must not call back into the node. It reports its
+ * results as later inputs.
  */
 public interface NodeOutputs extends DatagramSender {
-    /** Makes the ring sequence durable before any later datagram leaves. A failure must stop the process (exit 21). */
+    /**
+     * Makes the ring sequence durable before any later datagram is sent. A failure must stop the process with exit
+     * status 21.
+     */
     void storeRingSequence(long sequence);
 
-    /** Makes the expected-votes tracking barrier durable before any later datagram leaves. */
+    /** Makes the expected-votes tracking barrier durable before any later datagram is sent. */
     void storeExpectedVotesTracking(int barrier);
 
-    /** Whether a line of this kind would be shown anywhere; false saves the work of building it. */
+    /**
+     * Returns whether a line of this subsystem and level would be logged anywhere. If not, the node does not build it.
+     */
     boolean isLogEnabled(Subsystem subsystem, Level level);
 
-    /** One log line. */
+    /** Logs one line. */
     void log(LogEvent event);
 
     /**
-     * The links to have sockets for from now on, with every member's addresses: the first time 100 ms after the start (spec 10
-     * §12.2), again after each reload that changes them. Sockets of links that stay as they are stay open.
+     * Opens sockets for the given links, with every member's addresses. It is first called 100 ms after the start (spec
+     * 10 §12.2), and again after each reload that changes the links. The sockets of unchanged links stay open.
      */
     void openLinks(ClusterConfiguration configuration);
 
     /**
-     * The datagrams that the machine sends, in this order, if this process exits from now on (docs/operating/failures.md#crashed). They replace all
-     * earlier ones; an empty list means that nothing is to be sent. They must never be sent while the process lives. If nobody sends them, the
-     * other nodes find the exit by their timeouts.
+     * Sets the datagrams that the host sends, in this order, if this process exits from now on
+     * (docs/operating/failures.md#crashed). They replace all earlier ones, and an empty list means that nothing is
+     * sent. They must never be sent while the process is alive. If they are not sent, the other nodes detect the exit
+     * by their timeouts.
      */
     default void prepareExitNotice(List<PreparedDatagram> datagrams) {}
 
-    /** A synchronisation is complete: systemd is told {@code READY=1} each time (spec 50 §21). */
+    /** Signals that a synchronization is complete. systemd is notified with {@code READY=1} each time (spec 50 §21). */
     void ready();
 
-    /** A service is loaded; its clients may connect after the first {@link #ready}. */
+    /** Signals that a service is loaded. Its clients may connect after the first {@link #ready}. */
     default void serviceLoaded(ServiceId service) {}
 
-    /** A service is about to be unloaded: its clients are disconnected before this returns. */
+    /** Signals that a service is about to be unloaded. Its clients must be disconnected before this method returns. */
     default void serviceUnloading(ServiceId service) {}
 
-    /** Reads the configuration file again, now: this point of the message order decides what is read (spec 30 §6.2). */
+    /**
+     * Reads the configuration file again, synchronously. The file must be read at this point in the message order (spec
+     * 30 §6.2).
+     */
     ReloadAnswer readConfiguration();
 
-    /** Log files are to be closed and opened again (spec 30 §6.6). */
+    /** Closes and reopens the log files (spec 30 §6.6). */
     void reopenLogs();
 
     /**
-     * The node is over: it makes no more calls and its inputs do nothing. What was sent before still leaves.
+     * Signals that the node has exited. It makes no more calls and ignores all inputs. Datagrams that were passed
+     * earlier must still be sent.
      *
-     * @param status process exit status (spec 50 §2.1)
-     * @param where stable {@code file:line} for the last log line; empty for an orderly end
+     * @param status the exit status of the process (spec 50 §2.1)
+     * @param where a stable {@code file:line} for the last log line; empty for a clean exit
      */
     void exit(int status, String where);
 
-    /** Something subscribers are told. */
+    /** Delivers an event to subscribers. */
     void event(NodeEvent event);
 
     /**
-     * A message for a cpg client. The buffer is only valid during the call.
+     * Delivers a message to a cpg client. The buffer is only valid during the call.
      *
-     * @param client as given to {@link Node#cpgJoin}
-     * @param pid of the sending process on its node
+     * @param client the number that was passed to {@link Node#cpgJoin}
+     * @param pid the id of the sending process on its node
      */
     void cpgMessage(long client, int senderNodeId, int pid, byte[] buffer, int offset, int length);
 
-    /** The membership of a cpg client's group changed. */
+    /** Reports that the membership of a cpg client's group has changed. */
     void cpgConfiguration(long client, CpgConfiguration configuration);
 
-    /** A cpg client has missed a message and gets nothing more; it is to be disconnected. */
+    /** Reports that a cpg client has missed a message and receives nothing more. It must be disconnected. */
     default void cpgCutOff(long client, String reason) {}
 
     /**
-     * The token has passed, so a message that found no room may find some now. Called often: only note it.
+     * Signals that the token has passed, so the send queue may have space again. It is called often, so it should only
+     * set a flag.
      */
     default void roomAgain() {}
 
     /**
-     * A client's request to shut the node down was decided.
+     * Reports the decision on a client's request to shut down the node.
      *
-     * @param statusNumber {@code cs_error_t}: 1 accepted, 10 refused by a tracker, 14 another request is being decided
+     * @param statusNumber a {@code cs_error_t}: 1 if accepted, 10 if vetoed by a tracker, 14 if another request is
+     *     pending
      */
     default void shutdownDecided(long client, int statusNumber) {}
 
     /**
-     * The reload asked for by a client has been applied on this node.
+     * Reports that the reload that a client requested has been applied on this node.
      *
-     * @param statusNumber {@code cs_error_t}
+     * @param statusNumber a {@code cs_error_t}
      */
     default void reloadDone(long client, int statusNumber) {}
 }

@@ -6,9 +6,9 @@ import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.Totem;
 
-/** What the services get from the node around them. */
+/** Implements the operations that the services need from the node that hosts them. */
 final class NodeServiceHost implements ServiceHost {
-    /** Ends the node at once. */
+    /** Makes the node exit immediately. */
     @FunctionalInterface
     interface Exit {
         void now(int status, String where);

@@ -5,14 +5,14 @@ import org.quorate.knet.compress.MessageCodec;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
- * What a node is put into.
+ * The external dependencies of a node.
  *
- * @param random what is drawn from it decides join delays and nonces
- * @param outputs where everything goes that the node does
- * @param protection how packets are encrypted
- * @param codecs how messages are compressed
- * @param recorder told of all inputs
- * @param behavior {@link Behavior#CURRENT} unless an older recording is replayed
+ * @param random the source of join delays and nonces
+ * @param outputs receives all side effects of the node
+ * @param protection encrypts and decrypts packets
+ * @param codecs compress and decompress messages
+ * @param recorder is notified of all inputs
+ * @param behavior {@link Behavior#CURRENT} unless an older recording is being replayed
  */
 public record NodeSurroundings(
         RandomSource random,
@@ -21,7 +21,7 @@ public record NodeSurroundings(
         MessageCodec.Factory codecs,
         InputRecorder recorder,
         Behavior behavior) {
-    /** Of a node that does as its configuration says. */
+    /** Creates the dependencies of a node that has the behavior of the current release. */
     public NodeSurroundings(
             RandomSource random,
             NodeOutputs outputs,
@@ -31,7 +31,7 @@ public record NodeSurroundings(
         this(random, outputs, protection, codecs, recorder, Behavior.CURRENT);
     }
 
-    /** A node nobody records. */
+    /** Returns the dependencies of a node whose inputs are not recorded. */
     public static NodeSurroundings of(RandomSource random, NodeOutputs outputs) {
         return new NodeSurroundings(
                 random, outputs, PacketProtection.ENCRYPTING, MessageCodec.COMPRESSING, InputRecorder.NONE);

@@ -9,7 +9,7 @@ import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.Group;
 import org.quorate.totem.TotemListener;
 
-/** Hands what totem delivers to the services, and memberships to subscribers. */
+/** Passes Totem's deliveries to the services, and membership changes to subscribers. */
 final class OrderedDelivery implements TotemListener {
     private final NodeOutputs outputs;
     private @Nullable Services services;

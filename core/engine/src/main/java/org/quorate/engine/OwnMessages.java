@@ -8,33 +8,43 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 
 /**
- * Lets a node hear what it says to itself. That is a part of the input that made it speak, for it ends soon: a ring of one holds its
- * token after some dozen rounds without news. Should it not end, this node must go on serving its clients and its timers all the
- * same: after so many messages they have their turn, and time passes before the next ones.
+ * Delivers the messages that a node sends to itself. They are handled as part of the input that caused them, because
+ * they stop soon: a single-node ring holds its token after a few dozen idle rotations. If they do not stop, the node
+ * must still serve its clients and timers, so delivery pauses after a fixed number of messages.
  */
 final class OwnMessages {
-    /** More than a ring of one needs to form, to synchronise and to send a full queue. */
+    /** The limit for one input. It is more than a single-node ring needs to form, synchronize and send a full queue. */
     static final int MOST_PER_INPUT = 1024;
 
-    /** Several times what {@link #MOST_PER_INPUT} take, so that most of the processor is left to others. */
+    /**
+     * The length of a pause. It is several times what {@link #MOST_PER_INPUT} messages take, so that most CPU time is
+     * left for other work.
+     */
     static final long PAUSE_NANOS = 20_000_000;
 
-    /** So many pauses in a row, a second, are no busy moment any more. */
-    private static final int TOLD_AFTER = 50;
+    /**
+     * The number of consecutive pauses, one second in total, after which a warning is logged. A load spike does not
+     * last that long.
+     */
+    private static final int WARN_AFTER_PAUSES = 50;
 
     private final BooleanSupplier handleNext;
     private final Log log;
     private final Timer pause;
     private int pauses;
 
-    /** @param handleNext handles the oldest message, if there is one, and says whether there was */
+    /**
+     * Creates the dispatcher.
+     *
+     * @param handleNext handles the oldest message, if there is one, and returns whether there was one
+     */
     OwnMessages(Timers timers, Log log, BooleanSupplier handleNext) {
         this.handleNext = handleNext;
         this.log = log;
         pause = timers.create("own messages", () -> {});
     }
 
-    /** At the end of each input. */
+    /** Delivers the pending messages. It is called at the end of each input. */
     void handle() {
         if (pause.isArmed()) {
             return;
@@ -47,17 +57,17 @@ final class OwnMessages {
         }
         pauses++;
         pause.start(PAUSE_NANOS);
-        if (pauses == TOLD_AFTER) {
+        if (pauses == WARN_AFTER_PAUSES) {
             log.log(
                     Subsystem.MAIN,
                     Level.WARNING,
-                    "This node has sent itself %d messages without a pause, so its ring does not come to rest. Please report it"
-                            + " with this log",
-                    TOLD_AFTER * MOST_PER_INPUT);
+                    "This node has sent itself %d messages without a pause, so its ring appears to be stuck in a loop. "
+                            + "Please report this as a bug and include this log",
+                    WARN_AFTER_PAUSES * MOST_PER_INPUT);
         }
     }
 
-    /** How often in a row they were too many for one input; 0 in a sound node. */
+    /** Returns how many consecutive inputs have reached the limit. It is 0 in a healthy node. */
     int pauses() {
         return pauses;
     }

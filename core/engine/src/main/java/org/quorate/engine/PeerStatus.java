@@ -3,10 +3,10 @@ package org.quorate.engine;
 import java.util.List;
 
 /**
- * Another node, or this one, as the links see it (spec 50 §14).
+ * The link status of another node, or of this one (spec 50 §14).
  *
- * @param reachable over at least one link
- * @param links configured ones, ascending
+ * @param reachable whether the node is reachable over at least one link
+ * @param links the configured links, in ascending order
  */
 public record PeerStatus(int nodeId, String name, boolean local, boolean reachable, List<Link> links) {
     public PeerStatus {
@@ -16,10 +16,10 @@ public record PeerStatus(int nodeId, String name, boolean local, boolean reachab
     /**
      * One link to the node.
      *
-     * @param transport {@code udp} or {@code sctp} below knet; empty without it
-     * @param localAddress numeric, or empty
-     * @param mtu user bytes of a datagram
-     * @param latencyMicros running average round trip in µs; 0 if none measured
+     * @param transport the protocol below knet, {@code udp} or {@code sctp}; empty without knet
+     * @param localAddress the numeric address, or an empty string
+     * @param mtu the payload size of a datagram, in bytes
+     * @param latencyMicros the running average of the round-trip time in µs; 0 if none has been measured
      */
     public record Link(
             int link,

@@ -7,13 +7,13 @@ import org.quorate.base.RingId;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
- * What {@code corosync-quorumtool -s} shows (spec 50 §15).
+ * The quorum status that {@code corosync-quorumtool -s} shows (spec 50 §15).
  *
- * @param provider {@code corosync_votequorum}, or {@code null}: then {@code quorate} is true in any ring
- * @param ringId of the last synchronised ring
- * @param quorate never before the first ring, when there are no members
- * @param members of the ring, by node id
- * @param votes of this node's count, {@code null} without a provider
+ * @param provider {@code corosync_votequorum}, or {@code null}, in which case {@code quorate} is true in any ring
+ * @param ringId the id of the last synchronized ring
+ * @param quorate whether the node has quorum; always false before the first ring, when there are no members
+ * @param members the members of the ring, sorted by node id
+ * @param votes the votes as this node counts them, or {@code null} without a provider
  */
 public record QuorumView(
         @Nullable String provider,
@@ -29,9 +29,9 @@ public record QuorumView(
     /**
      * One line of the membership table.
      *
-     * @param name from the node list, or empty
-     * @param addresses in link order
-     * @param votes {@code null} without a provider
+     * @param name the name from the node list, or an empty string
+     * @param addresses the addresses in link order
+     * @param votes the node's votes, or {@code null} without a provider
      */
     public record Voter(
             int nodeId,

@@ -15,7 +15,7 @@ import org.quorate.config.reading.ReloadResult.Ready;
 import org.quorate.services.framework.ServiceHost.ReloadResult;
 import org.quorate.totem.Totem;
 
-/** The configuration in effect, and how a new one takes its place. */
+/** Holds the configuration that is in effect, and applies reloads and live changes to it. */
 final class Reconfiguration {
     private final Cmap cmap;
     private final RingNetwork network;
@@ -51,7 +51,7 @@ final class Reconfiguration {
         return current;
     }
 
-    /** Opens the links; what was reloaded before is used. */
+    /** Opens the links with the current configuration, which may already have been reloaded. */
     void configureLinks() {
         linksConfigured = true;
         outputs.openLinks(current);
@@ -60,7 +60,7 @@ final class Reconfiguration {
         network.start();
     }
 
-    /** Every configured link is told of, at the start and after each reload; where it is bound, with knet only. */
+    /** Logs every configured link, at the start and after each reload. The local address is only logged with knet. */
     private void logLinks() {
         for (LinkParameters link : current.knet().links()) {
             IpAddress local = current.localMember().address(link.link()).orElse(null);
@@ -80,7 +80,10 @@ final class Reconfiguration {
         }
     }
 
-    /** From now on a client that changes a key of {@code totem.*} changes what is derived from it (spec 50 §9). */
+    /**
+     * Starts tracking {@code totem.*}, so that the derived values are updated when a client changes one of those keys
+     * (spec 50 §9).
+     */
     void watchTotemKeys() {
         cmap.track("totem.", true, (event, key, newValue, oldValue) -> onTotemKey());
     }
@@ -105,7 +108,7 @@ final class Reconfiguration {
         totem.reconfigure(behavior.totem(current.totem(), cmap));
     }
 
-    /** Reads the file again and applies it as a whole, or nothing of it (spec 30 §6.2). */
+    /** Reads the file again and applies either all of it or none of it (spec 30 §6.2). */
     ReloadResult reload() {
         return switch (outputs.readConfiguration()) {
             case ReloadAnswer.Refused refused -> {
@@ -128,7 +131,11 @@ final class Reconfiguration {
         };
     }
 
-    /** @return whether the crypto settings changed, which takes two more steps that the nodes agree on */
+    /**
+     * Applies a configuration.
+     *
+     * @return whether the crypto settings changed, which requires two more steps that the nodes coordinate
+     */
     private boolean apply(ClusterConfiguration next) {
         boolean cryptoChanged = network.isCryptoChange(next.knet().crypto());
         current = next;

@@ -2,13 +2,13 @@ package org.quorate.engine;
 
 import org.quorate.config.reading.ReloadResult;
 
-/** What reading the configuration file again gave. */
+/** The outcome of reading the configuration file for a reload. */
 public sealed interface ReloadAnswer {
-    /** The file was read and judged against what is in effect; if it can be used, the node puts it into effect. */
+    /** The file was read and validated against the running configuration. If it is usable, the node applies it. */
     record Judged(ReloadResult result) implements ReloadAnswer {}
 
     /**
-     * There is nothing to read; nothing changes.
+     * There is no file to read, so nothing changes.
      *
      * @param reason the complete text for the log
      */

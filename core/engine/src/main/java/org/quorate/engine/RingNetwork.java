@@ -9,31 +9,31 @@ import org.quorate.knet.SendError;
 import org.quorate.knet.StatisticVisitor;
 import org.quorate.totem.TotemTransport;
 
-/** What carries totem's messages between nodes: knet, or nothing but UDP (spec 20 §8). */
+/** The network layer that carries Totem's messages between nodes: either knet or plain UDP (spec 20 §8). */
 sealed interface RingNetwork permits KnetNetwork, UdpNetwork {
-    /** Totem's way down. */
+    /** Returns the transport through which Totem sends. */
     TotemTransport transport();
 
-    /** Takes over what concerns no host, once, before {@link #configure}. */
+    /** Applies the settings that do not depend on any host. It is called once, before {@link #configure}. */
     void initialise(ClusterConfiguration configuration);
 
-    /** Makes hosts and links those of the configuration, the first time before {@link #start}. */
+    /** Updates the hosts and links to match the configuration. It is first called before {@link #start}. */
     void configure(ClusterConfiguration configuration);
 
     void start();
 
     void stop();
 
-    /** As {@link Node#onDatagram}. */
+    /** Handles a received datagram; see {@link Node#onDatagram}. */
     void onDatagram(int link, IpAddress source, int port, byte[] buffer, int offset, int length);
 
-    /** As {@link Node#onSendError}. */
+    /** Handles a send error; see {@link Node#onSendError}. */
     void onSendError(int link, int hostId, SendError kind, int kernelMtu, int lost);
 
-    /** As {@link Node#onPeerError}. */
+    /** Handles an ICMP error; see {@link Node#onPeerError}. */
     void onPeerError(int link, IpAddress destination, IpAddress offender, String text);
 
-    /** Whether all nodes must agree to go over to these settings. */
+    /** Returns whether these settings differ from the current ones, so that all nodes must coordinate the switch. */
     boolean isCryptoChange(CryptoParameters next);
 
     void loadCrypto(CryptoParameters next);
@@ -42,7 +42,7 @@ sealed interface RingNetwork permits KnetNetwork, UdpNetwork {
 
     void cleanUpCrypto();
 
-    /** All hosts with their links, ascending by node id. */
+    /** Returns all hosts with their links, in ascending order of node id. */
     List<HostStatus> hostStatus();
 
     void visitStatistics(StatisticVisitor visitor);

@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import org.quorate.config.cmap.CmapValue;
 
-/** The last times this node's thread was not scheduled, as {@code stats.schedmiss.K} shows them, newest first (spec 50 §11). */
+/**
+ * Keeps the most recent stalls of this node's thread, newest first, as {@code stats.schedmiss.K} shows them (spec 50
+ * §11).
+ */
 final class SchedulingGaps {
     private static final int KEPT = 10;
     private static final float NANOS_PER_MS = 1_000_000f;

@@ -17,8 +17,9 @@ import org.quorate.knet.SendError;
 import org.quorate.knet.StatisticVisitor;
 
 /**
- * Counts what this machine refused to send, whatever the transport, and tells the operator: a second after the first refusal, so that
- * one line names all nodes, then at most once a minute for each reason.
+ * Counts the messages that this machine failed to send, with any transport, and logs them. The first line is logged one
+ * second after the first failure, so that it names all affected nodes. After that there is at most one line per minute
+ * for each reason.
  */
 final class SendFailures {
     private static final long GATHER_NANOS = 1_000_000_000L;
@@ -26,7 +27,7 @@ final class SendFailures {
 
     private static final class Reason {
         long total;
-        long untold;
+        long unreported;
         final SortedMap<Integer, TreeSet<Integer>> nodesOfLinks = new TreeMap<>();
         long nextReportNanos;
     }
@@ -35,7 +36,7 @@ final class SendFailures {
     private final Log log;
     private final Timer report;
     private final Map<SendError, Reason> reasons = new EnumMap<>(SendError.class);
-    /** When the timer expires; {@link Long#MAX_VALUE} if it does not run. */
+    /** The time at which the timer expires, or {@link Long#MAX_VALUE} if it is not running. */
     private long reportNanos = Long.MAX_VALUE;
 
     SendFailures(Timers timers, Log log) {
@@ -45,13 +46,15 @@ final class SendFailures {
     }
 
     /**
-     * @param nodeId 0 for the multicast group
-     * @param messages 1 or more
+     * Counts failed messages.
+     *
+     * @param nodeId the destination, or 0 for the multicast group
+     * @param messages the number of messages, at least 1
      */
     void count(int link, int nodeId, SendError kind, int messages) {
         Reason reason = reasons.computeIfAbsent(kind, _ -> new Reason());
         reason.total += messages;
-        reason.untold += messages;
+        reason.unreported += messages;
         reason.nodesOfLinks
                 .computeIfAbsent(link, _ -> new TreeSet<>(Integer::compareUnsigned))
                 .add(nodeId);
@@ -70,7 +73,7 @@ final class SendFailures {
         reportNanos = Long.MAX_VALUE;
         for (Map.Entry<SendError, Reason> entry : reasons.entrySet()) {
             Reason reason = entry.getValue();
-            if (reason.untold == 0) {
+            if (reason.unreported == 0) {
                 continue;
             }
             if (now < reason.nextReportNanos) {
@@ -81,10 +84,10 @@ final class SendFailures {
                     Subsystem.TOTEM,
                     Level.WARNING,
                     "%d messages were not sent (%s): %s",
-                    reason.untold,
+                    reason.unreported,
                     destinations(reason),
                     explanation(entry.getKey()));
-            reason.untold = 0;
+            reason.unreported = 0;
             reason.nodesOfLinks.clear();
             reason.nextReportNanos = now + REPORT_INTERVAL_NANOS;
         }
@@ -107,13 +110,16 @@ final class SendFailures {
                 "Operation not permitted. A firewall of this machine drops its outgoing UDP; allow the ports of totem";
             case UNREACHABLE ->
                 "Network is unreachable. Check the interface that has this node's address, and its routes";
-            case NO_ROOM -> "the network takes them more slowly than they are made";
+            case NO_ROOM -> "they are produced faster than the network can send them";
             case NO_SOCKET -> "the link has no socket; an earlier line says why";
             case OTHER -> "the kernel refused them";
         };
     }
 
-    /** Reasons that occurred; a healthy node has none, as the original. */
+    /**
+     * Visits the counters of the reasons that have occurred. A healthy node has none, so it shows the same keys as
+     * corosync.
+     */
     void visit(StatisticVisitor visitor) {
         reasons.forEach((kind, reason) -> {
             if (reason.total > 0) {

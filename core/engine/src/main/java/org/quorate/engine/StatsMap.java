@@ -7,7 +7,7 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.totem.SrpStats;
 import org.quorate.totem.Totem;
 
-/** The stats map: values are read from the layers when they are asked for (spec 50 §11). */
+/** The stats map. Its values are read from the layers on demand (spec 50 §11). */
 final class StatsMap {
     private static final String CLEAR = "stats.clear.";
 
@@ -21,7 +21,7 @@ final class StatsMap {
         this.gaps = gaps;
     }
 
-    /** Entries whose key starts with the prefix, ascending. */
+    /** Returns the entries whose keys start with the prefix, in ascending order. */
     SortedMap<String, CmapValue> withPrefix(String prefix) {
         TreeMap<String, CmapValue> all = new TreeMap<>();
         addRing(all);
@@ -77,7 +77,8 @@ final class StatsMap {
     }
 
     /**
-     * Clears the group that a client's write to {@code stats.clear.GROUP} names, by the beginning of its name.
+     * Clears the group of statistics that a client names by writing to {@code stats.clear.GROUP}. The name is matched
+     * as a prefix.
      *
      * @return whether there is such a group
      */
@@ -90,7 +91,7 @@ final class StatsMap {
             network.clearStatistics();
         }
         if (ofKnet || ofTotem) {
-            // clearing the transport's counters clears the ring's too (spec 20 §11.1)
+            // Clearing the transport's counters also clears those of the ring (spec 20 §11.1).
             totem.stats().clear();
         }
         if (ofSchedule) {

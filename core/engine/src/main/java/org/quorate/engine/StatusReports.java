@@ -15,7 +15,7 @@ import org.quorate.knet.LinkStatus;
 import org.quorate.services.Services;
 import org.quorate.services.framework.ServiceId;
 
-/** Answers what tools ask about this node's view. */
+/** Builds the quorum and link status of this node for the tools. */
 final class StatusReports {
     private final int nodeId;
     private final Reconfiguration configuration;
@@ -56,7 +56,7 @@ final class StatusReports {
                 counts ? cmap.getString("quorum.provider") : null,
                 nodeId,
                 services.quorum().viewRingId(),
-                // the original lets no client in before the first ring, so nobody can see its quorum without members
+                // corosync accepts no client before the first ring, so it never shows quorum without members.
                 services.quorum().isQuorate() && view.length > 0,
                 voters,
                 counts ? services.votequorum().getInfo(nodeId) : null);

@@ -8,16 +8,22 @@ import org.quorate.services.Services;
 import org.quorate.totem.Totem;
 
 /**
- * The orderly stop (spec 30 §1.10): services are unloaded one at a time with the ring running in between, so that what they say
- * goes out; when it has, or the ring does not move any more, the node leaves.
+ * Performs the clean shutdown (spec 30 §1.10). It unloads the services one at a time and lets the ring run in between,
+ * so that their last messages are sent. The node leaves once they have been sent, or once the ring has stalled.
  */
 final class Stopping {
     private static final long STEP_NANOS = 1_000_000;
 
-    /** How long queued messages may hold up the leave: a ring that is being formed again is not waited for. */
+    /**
+     * The longest time for which queued messages may delay the leave. The node does not wait for a ring that is being
+     * re-formed.
+     */
     private static final long DRAIN_NANOS = 1_000_000_000;
 
-    /** Visits that take what a handful of services have to say; the second one shows that the first went round. */
+    /**
+     * The number of token visits that send the services' last messages. The second visit shows that the first one
+     * completed a rotation.
+     */
     private static final int TOKENS_TO_DRAIN = 2;
 
     private final Timers clock;
@@ -30,7 +36,11 @@ final class Stopping {
     private long drainEndNanos = -1;
     private int tokensSinceUnloaded;
 
-    /** @param leave called once with the exit status when it is time to leave the ring */
+    /**
+     * Creates the shutdown sequence.
+     *
+     * @param leave is called once, with the exit status, when it is time to leave the ring
+     */
     Stopping(Timers timers, Totem totem, IntConsumer leave) {
         this.clock = timers;
         this.totem = totem;
@@ -46,7 +56,7 @@ final class Stopping {
         return begun;
     }
 
-    /** Only the first call has an effect. */
+    /** Starts the shutdown. Only the first call has an effect. */
     void begin(int exitStatus) {
         if (!begun) {
             begun = true;
@@ -55,7 +65,7 @@ final class Stopping {
         }
     }
 
-    /** The token has been here and taken messages along. */
+    /** Counts a token visit, during which queued messages were sent. */
     void onTokenSent() {
         tokensSinceUnloaded++;
     }

@@ -24,17 +24,20 @@ import org.quorate.totem.Totem;
 import org.quorate.totem.TotemTransport;
 
 /**
- * Totem over bare UDP (spec 20 §8): a datagram is a totem message. A multicast is one copy for each configured member with the
- * transport udpu, and one datagram to the group with udp. One link, neither crypto nor heartbeat. What this node sends to itself
- * never leaves it, unlike the original's, which nobody can tell.
+ * Carries Totem over plain UDP (spec 20 §8), with one Totem message per datagram. With the transport udpu, a multicast
+ * is sent as one copy to each configured member. With udp, it is one datagram to the group. There is a single link, and
+ * no crypto or heartbeat. Unlike in corosync, messages that this node sends to itself never reach the network, which
+ * other nodes cannot observe.
  */
 final class UdpNetwork implements RingNetwork, TotemTransport {
     private static final int LINK = 0;
-    /** What totem's headers take of the size in the configuration, a message in a message counted. */
+    /**
+     * The part of the configured size that Totem's headers use, allowing for a message that is encapsulated in another.
+     */
     private static final int HEADER_BYTES = 2 * 45;
-    /** {@code totem.netmtu} if nobody set it. */
+    /** The default of {@code totem.netmtu}. */
     private static final int DEFAULT_NET_MTU = 1500;
-    /** What every path carries in one packet: the smallest MTU of IPv6 without the headers of IP and UDP. */
+    /** The payload that fits in one packet on every path: the minimum MTU of IPv6, minus the IP and UDP headers. */
     private static final int SAFE_NET_MTU = 1280 - 40 - 8;
 
     private final int localNodeId;
@@ -56,7 +59,11 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
     private boolean started;
     private @Nullable UnheardMembers unheard;
 
-    /** @param toGroup whether all nodes are reached by one datagram */
+    /**
+     * Creates the network.
+     *
+     * @param toGroup whether one datagram reaches all nodes
+     */
     UdpNetwork(int localNodeId, boolean toGroup, DatagramSender below, Timers timers, Log log, SendFailures failures) {
         this.localNodeId = localNodeId;
         this.toGroup = toGroup;
@@ -76,7 +83,7 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
         return this;
     }
 
-    // ---- totem's way down
+    // ---- Sending for Totem
 
     @Override
     public void unicast(int targetNodeId, byte[] buffer, int offset, int length) {
@@ -100,7 +107,10 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
         }
     }
 
-    /** Errors are told after the input in which a message was sent: none until the next one means that it left. */
+    /**
+     * Resets the count of consecutive failures if the previous send succeeded. Errors are reported after the input that
+     * sent a message, so a send has succeeded if no error arrives before the next one.
+     */
     private void noteSending() {
         if (timers.nowNanos() != sentNanos) {
             sentNanos = timers.nowNanos();
@@ -112,8 +122,9 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
     }
 
     /**
-     * Fragments get lost: where neighbours have different MTUs, and in firewalls and clouds. So there are none unless somebody asks for a
-     * size; corosync's nodes go on to send theirs.
+     * Returns the size up to which messages are packed. It avoids IP fragmentation unless a size is configured, because
+     * fragments get lost between neighbors with different MTUs, in firewalls and in clouds. corosync nodes still send
+     * fragmented packets.
      */
     @Override
     public int packingMtu(int configured) {
@@ -130,11 +141,11 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
         return false;
     }
 
-    // ---- members
+    // ---- Members
 
     @Override
     public void initialise(ClusterConfiguration configuration) {
-        // everything here concerns members
+        // All settings of this transport depend on the members, so configure() applies them.
     }
 
     @Override
@@ -144,7 +155,7 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
             unheard.update(next);
         }
         local = next.localMember().address(LINK).orElse(null);
-        // a group is open to whoever is on its network, with the original, too
+        // As in corosync, a multicast group is open to everyone on its network.
         blockUnlisted = !toGroup && next.knet().blockUnlistedIps();
         List<Member> remote = next.members().stream()
                 .filter(member ->
@@ -181,7 +192,7 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
         }
     }
 
-    // ---- the way up
+    // ---- Receiving
 
     @Override
     public void onDatagram(int link, IpAddress source, int port, byte[] buffer, int offset, int length) {
@@ -189,10 +200,10 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
             return;
         }
         if (toGroup && local != null && local.isSameAddress(source)) {
-            // a broadcast comes back to its sender
+            // A broadcast is also delivered to its sender.
             return;
         }
-        // any port: the original sends each kind of message from another one
+        // The source port is not checked, because corosync sends each kind of message from a different port.
         if (blockUnlisted && !contains(addresses, source)) {
             log.log(Subsystem.TOTEM, Level.DEBUG, "Packet rejected from %s", source);
             return;
@@ -220,10 +231,10 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
 
     @Override
     public void onPeerError(int link, IpAddress destination, IpAddress offender, String text) {
-        // a member that does not listen is one that is down
+        // A member that is not listening is treated like one that is down.
     }
 
-    // ---- crypto there is none of, and the configuration refuses it
+    // ---- Crypto. This transport has none, and a configuration that asks for it is rejected.
 
     @Override
     public boolean isCryptoChange(CryptoParameters next) {
@@ -237,17 +248,20 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
 
     @Override
     public void activateCrypto() {
-        // a message of another node that reloaded; nothing to activate here
+        // Another node has reloaded and sent this message. There is nothing to activate here.
     }
 
     @Override
     public void cleanUpCrypto() {
-        // as above
+        // There is nothing to clean up, for the same reason as in activateCrypto().
     }
 
-    // ---- what tools ask
+    // ---- Status for tools
 
-    /** A member is reachable while totem forms rings with it; nothing else is known. */
+    /**
+     * Returns the status of all hosts. A member counts as reachable while Totem forms rings with it, because nothing
+     * else is known.
+     */
     @Override
     public List<HostStatus> hostStatus() {
         List<HostStatus> hosts = new ArrayList<>();

@@ -12,22 +12,22 @@ import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.Member;
 
 /**
- * Names once what may be the cause when a member stays out of the ring. Over bare UDP nothing else tells: there are no links that go up and
- * down, and who has another multicast address hears nobody.
+ * Logs the possible causes, once, when a member stays out of the ring. With plain UDP there is no other sign of the
+ * problem: there are no links that go up and down, and a node with a different multicast address receives nothing.
  */
 final class UnheardMembers {
-    /** Longer than a restart takes. */
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
+    /** The interval between checks. It is longer than a restart takes. */
+    private static final long CHECK_INTERVAL_NANOS = 30_000_000_000L;
 
     private final int localNodeId;
     private final boolean toGroup;
     private final IntPredicate isInRing;
     private final Log log;
     private final Timer timer;
-    /** Missing at the last look; told of if still missing at the next. */
+    /** The nodes that were missing at the last check. They are logged if they are still missing at the next. */
     private final Set<Integer> missing = new HashSet<>();
 
-    private final Set<Integer> told = new HashSet<>();
+    private final Set<Integer> reported = new HashSet<>();
     private ClusterConfiguration configuration;
 
     UnheardMembers(
@@ -59,15 +59,15 @@ final class UnheardMembers {
             int id = member.nodeId();
             if (id == localNodeId || isInRing.test(id)) {
                 missing.remove(id);
-                told.remove(id);
-            } else if (!missing.add(id) && told.add(id)) {
-                tell(member);
+                reported.remove(id);
+            } else if (!missing.add(id) && reported.add(id)) {
+                report(member);
             }
         }
-        timer.start(PATIENCE_NANOS);
+        timer.start(CHECK_INTERVAL_NANOS);
     }
 
-    private void tell(Member member) {
+    private void report(Member member) {
         int port = configuration.knet().links().getFirst().port();
         log.log(
                 Subsystem.TOTEM,
@@ -75,7 +75,7 @@ final class UnheardMembers {
                 "node %s (%s) has not been in the ring for %d s: it is down or cut off, or a firewall drops UDP port %d%s",
                 Integer.toUnsignedString(member.nodeId()),
                 member.address(0).map(Object::toString).orElse("no address"),
-                PATIENCE_NANOS / 1_000_000_000L,
+                CHECK_INTERVAL_NANOS / 1_000_000_000L,
                 port,
                 toGroup
                         ? " or multicast, or its cluster_name, from which the multicast address is made, is not "

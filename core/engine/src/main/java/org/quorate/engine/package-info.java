@@ -1,4 +1,4 @@
-/** Node: knet, totem and services composed into one deterministic object. */
+/** Composes knet, Totem and the services into one deterministic object, the {@link org.quorate.engine.Node}. */
 @NullMarked
 package org.quorate.engine;
 

@@ -17,7 +17,7 @@ import org.quorate.config.MulticastParameters;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.knet.SendError;
 
-/** The transports without knet, and what all of them do with messages that the machine does not send. */
+/** Tests the transports without knet, and how all transports handle messages that the host fails to send. */
 final class BareUdpTest {
     private final List<MemoryHost> hosts = Bus.hosts(3);
     private final Bus bus = new Bus(hosts);
@@ -66,7 +66,7 @@ final class BareUdpTest {
                         "[TOTEM] The network interface [10.0.0.1] is now up.")
                 .noneMatch(line -> line.startsWith("[KNET]"));
         assertMessagesReachAll();
-        // magic 0xC070 and version 3 of totem's own header
+        // Totem's own header starts with the magic 0xC070 and version 3.
         assertThat(bus.station(1).lastSent[2]).isEqualTo((byte) 3);
         assertThat(bus.station(1).node().peers())
                 .allMatch(PeerStatus::reachable)
@@ -112,7 +112,7 @@ final class BareUdpTest {
         assertThat(bus.station(1).node().cpgSend(bus.nowNanos(), 7, message, 0, message.length))
                 .isEqualTo(StatusCode.OK);
         bus.run(1_000);
-        // room is left for the header that a message of a recovery has twice
+        // Space is left for the second header of a recovery message.
         assertThat(bus.station(1).largestSent).isEqualTo(largest - 45);
     }
 
@@ -135,7 +135,7 @@ final class BareUdpTest {
         assertMessagesReachAll();
     }
 
-    /** As with the original, whose nodes would be left behind. */
+    /** This matches corosync, whose nodes would otherwise be left behind. */
     @Test
     void aReloadLeavesTheGroupAsItIs() {
         form("udp");

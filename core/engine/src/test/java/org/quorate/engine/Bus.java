@@ -94,7 +94,7 @@ final class Bus {
         return stations.get(id - 1);
     }
 
-    /** Datagrams to and from this node are lost from now on. */
+    /** Drops all datagrams to and from this node from now on. */
     void cutOff(int id) {
         cut.add(id);
     }
@@ -176,7 +176,7 @@ final class Bus {
         return new ClusterConfiguration("test", Transport.KNET, id, members, totem, knet);
     }
 
-    /** One node with what it remembers and what it did. */
+    /** One node with its persistent state and its recorded outputs. */
     final class Station implements NodeOutputs {
         final int id;
         private final int nodes;
@@ -207,7 +207,7 @@ final class Bus {
                     .orElseThrow();
         }
 
-        /** As sockets do that are opened for each port on which the link has a peer. */
+        /** Returns whether the node listens on a port. A socket is open for each port on which the link has a peer. */
         boolean listens(int number, int port) {
             return opened != null
                     && opened.knet().links().stream()
@@ -245,7 +245,7 @@ final class Bus {
             node.start(nowNanos);
         }
 
-        /** Power off. */
+        /** Simulates a power failure. */
         void kill() {
             node = null;
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.StatusCode;
 import org.quorate.config.CryptoParameters;
 
-/** knet, totem and services together, on a perfect network in virtual time. */
+/** Tests knet, Totem and the services together, on a perfect network in virtual time. */
 final class NodeTest {
     private static CryptoParameters aes256() {
         byte[] key = new byte[256];

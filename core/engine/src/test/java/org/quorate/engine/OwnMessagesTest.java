@@ -38,7 +38,7 @@ class OwnMessagesTest {
         return true;
     });
 
-    /** An input, at which all timers that are due expire. */
+    /** Simulates an input, at which all due timers expire. */
     private void input(long nanos) {
         timers.setNow(nanos);
         messages.handle();
@@ -56,7 +56,7 @@ class OwnMessagesTest {
         assertThat(messages.pauses()).isZero();
     }
 
-    /** However many there are, no input lasts for ever, and none makes the next one due at once. */
+    /** However many messages there are, no input runs forever, and none makes the next one due immediately. */
     @Test
     void withoutEndTheyLeaveTimeToOthers() {
         waiting = Long.MAX_VALUE;
@@ -65,7 +65,7 @@ class OwnMessagesTest {
             input(now);
             assertThat(handled).isEqualTo((long) round * OwnMessages.MOST_PER_INPUT);
             assertThat(timers.nextDeadlineNanos()).isEqualTo(now + OwnMessages.PAUSE_NANOS);
-            // somebody else's input meanwhile
+            // An unrelated input arrives during the pause.
             input(now + 1);
             assertThat(handled).isEqualTo((long) round * OwnMessages.MOST_PER_INPUT);
             assertThat(messages.pauses()).isEqualTo(round);
@@ -73,8 +73,8 @@ class OwnMessagesTest {
         }
         assertThat(lines)
                 .containsExactly(
-                        "This node has sent itself 51200 messages without a pause, so its ring does not come to rest."
-                                + " Please report it with this log");
+                        "This node has sent itself 51200 messages without a pause, so its ring appears to be stuck in a loop."
+                                + " Please report this as a bug and include this log");
 
         waiting = 3;
         input(now);

@@ -16,7 +16,7 @@ import org.quorate.config.LinkMode;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 
-/** Nodes that each read their own corosync.conf, and what changes while they run, in virtual time. */
+/** Tests reloads in virtual time, with nodes that each read their own corosync.conf. */
 final class ReloadTest {
     private static final String KEY_FILE = "/etc/corosync/authkey";
 
@@ -110,7 +110,7 @@ final class ReloadTest {
                 .toList();
     }
 
-    // ---- stories
+    // ---- Scenarios
 
     @Test
     void aTokenChangeReachesAllThatIsDerivedFromIt() {
@@ -131,7 +131,7 @@ final class ReloadTest {
             assertThat(number(id, "config.reload_status")).isEqualTo(1);
             assertThat(number(id, "config.reload_in_progress")).isZero();
         }
-        // as reload.json has it for node 2
+        // These are the lines that reload.json has for node 2.
         assertThat(bus.station(2).lines.subList(mark, bus.station(2).lines.size()))
                 .filteredOn(line -> line.startsWith("["))
                 .containsExactly(
@@ -212,8 +212,8 @@ final class ReloadTest {
         assertThat(bus.station(1).lines)
                 .anySatisfy(line -> assertThat(line).startsWith("[CFG] Link 0 stays on port 5405 until a restart"));
 
-        // a node that is new, and starts with the new port, finds all; with the old ones a key changed in the map
-        // changes nothing
+        // A new node that starts with the new port reaches all others. Changing a key in the map does not affect the
+        // old nodes' ports.
         writeAll(conf(4, 1, port));
         reload();
         assertThat(bus.station(1).node().setCmap(bus.nowNanos(), "totem.token", CmapValue.u32(5000)))
@@ -225,7 +225,7 @@ final class ReloadTest {
                 .extracting(peer -> peer.links().getFirst().port())
                 .containsExactly(5505, 5405, 5405, 5505);
 
-        // two links: one is taken away and comes back on the new port while the other works
+        // With two links, one is removed and added again on the new port while the other keeps working.
         writeAll(conf(4, 2, port));
         reload();
         bus.run(5_000);
@@ -280,7 +280,7 @@ final class ReloadTest {
         assertDelivered(sent);
         assertThat(memberships(bus.station(3))).isEqualTo(before);
 
-        // one that still has the old key hears nothing any more
+        // A node that still has the old key no longer receives anything.
         bus.station(3).kill();
         byte[] oldKey = new byte[256];
         hosts.get(2).addFile(KEY_FILE, oldKey);
@@ -306,7 +306,7 @@ final class ReloadTest {
         assertThat(memberships(bus.station(3))).isEqualTo(before);
         bus.run(5_000);
         for (int id = 1; id <= 3; id++) {
-            // clear packets begin with knet's version and a type; an encrypted one with a random salt
+            // Unencrypted packets start with knet's version and a type. An encrypted one starts with a random salt.
             assertThat(new String(bus.station(id).lastSent, StandardCharsets.ISO_8859_1))
                     .doesNotContain(new String(new byte[] {0, 0, 0, 0, 0, 0}, StandardCharsets.ISO_8859_1));
         }
@@ -347,7 +347,7 @@ final class ReloadTest {
     @Test
     void aFailedReloadChangesNothingAndSaysWhy() {
         form(3, conf(3, 1, "token: 4000\n"));
-        // as if the status keys had been there before
+        // This reload creates the status keys before the comparison.
         reload();
         for (String broken : List.of(
                 "totem {\nversion: 2\n",
@@ -373,14 +373,14 @@ final class ReloadTest {
                                     "Cannot configure new interface definitions: To reconfigure an interface",
                                     "Configuration is not valid: Nodeid 2 appears twice in corosync.conf"));
         }
-        // and the next good one works
+        // The next valid file is accepted.
         writeAll(conf(3, 1, "token: 5000\n"));
         reload();
         assertThat(number(2, "runtime.config.totem.token")).isEqualTo(5650);
         assertRing(3);
     }
 
-    /** Without the counters of messages. */
+    /** Returns the map without the message counters. */
     private Map<String, CmapValue> map(int station) {
         Map<String, CmapValue> map =
                 new TreeMap<>(bus.station(station).node().cmap().withPrefix(""));
@@ -418,7 +418,7 @@ final class ReloadTest {
                 .isEqualTo(4000);
         assertThat(bus.station(1).lines).contains("[KNET] pmtud: MTU manually set to: 1200");
 
-        // a value that cannot be is only complained of, as in the original
+        // As in corosync, an invalid value is only logged.
         assertThat(node.setCmap(bus.nowNanos(), "totem.token", CmapValue.u32(5)))
                 .isEqualTo(StatusCode.OK);
         assertThat(bus.station(1).lines)

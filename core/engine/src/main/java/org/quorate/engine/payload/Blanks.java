@@ -2,11 +2,11 @@ package org.quorate.engine.payload;
 
 import java.util.Arrays;
 
-/** The parts of an array that are to be zeros. */
+/** The ranges of a byte array that must be overwritten with zeros. */
 public final class Blanks {
     private static final int[] NOWHERE = {};
 
-    /** Nothing is. */
+    /** An empty set of ranges. */
     public static final Blanks NONE = new Blanks();
 
     private int[] bounds = NOWHERE;
@@ -25,7 +25,7 @@ public final class Blanks {
         return bounds.length == 0;
     }
 
-    /** A copy with zeros there, or the array itself if it stays as it is. */
+    /** Returns a copy with zeros in the ranges, or the array itself if there are none. */
     public byte[] applyTo(byte[] bytes) {
         if (isEmpty()) {
             return bytes;

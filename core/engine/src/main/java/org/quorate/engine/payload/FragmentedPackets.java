@@ -6,12 +6,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.quorate.knet.packet.DataPacket;
 
-/** Puts the fragments knet made of long messages together (spec 10 §6.2). What is never complete is blanked. */
+/**
+ * Reassembles the fragments into which knet splits long messages (spec 10 §6.2). Fragments of messages that are never
+ * completed are zeroed.
+ */
 final class FragmentedPackets {
     private static final int SEQ_MASK = 0xFFFF;
 
-    /** A message whose sender is further than this is given up. */
-    private static final int PATIENCE = 32;
+    /** An incomplete message is abandoned once its sender has advanced by more than this many sequence numbers. */
+    private static final int MAX_SEQUENCE_LAG = 32;
 
     private final RingMessages ring;
     private final Map<Integer, Sender> senders = new HashMap<>();
@@ -20,7 +23,7 @@ final class FragmentedPackets {
         this.ring = ring;
     }
 
-    /** The node was restarted: its numbers begin anew. */
+    /** Discards the state of a node that has restarted, because its sequence numbers start again. */
     void forget(int node) {
         Sender sender = senders.get(node);
         if (sender != null) {
@@ -54,7 +57,7 @@ final class FragmentedPackets {
     private static final class Sender {
         final Map<Integer, Message> messages = new HashMap<>();
         private int newest;
-        /** How far the numbers have come, wraps counted. */
+        /** The total advance of the sequence numbers, including wraparounds. */
         long seen;
 
         void see(int seq) {
@@ -79,7 +82,7 @@ final class FragmentedPackets {
         }
 
         boolean takes(DataPacket data, byte[] packet, long seen) {
-            if (data.fragments() != fragments.length || (missing > 0 && seen - lastSeen > PATIENCE)) {
+            if (data.fragments() != fragments.length || (missing > 0 && seen - lastSeen > MAX_SEQUENCE_LAG)) {
                 return false;
             }
             Fragment known = fragments[data.fragment() - 1];
@@ -99,7 +102,7 @@ final class FragmentedPackets {
             }
         }
 
-        /** The message, the first time that nothing of it is missing. */
+        /** Returns the reassembled message the first time that it is complete, otherwise {@code null}. */
         byte @Nullable [] takeWhole() {
             if (missing > 0 || complete) {
                 return null;
@@ -135,7 +138,7 @@ final class FragmentedPackets {
         final int length;
         private final long sum;
         private byte[] bytes;
-        /** Of this fragment, before the message is complete. */
+        /** The locations of this fragment's copies, until the message is complete. */
         Places copies = new Places();
 
         int at;

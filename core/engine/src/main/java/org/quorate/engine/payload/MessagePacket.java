@@ -8,15 +8,18 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 import org.quorate.totem.PackedLayout;
 
-/** One packet of messages (spec 20 §7.1): its parts, how each begins, and everywhere it is kept. */
+/**
+ * One packet of packed messages (spec 20 §7.1): its parts, the first bytes of each, and the locations of all its
+ * copies.
+ */
 final class MessagePacket {
-    /** Enough for the group names and the header of a message. */
+    /** The number of bytes kept of each part. It is enough for the group names and the header of a message. */
     static final int HEAD_BYTES = 96;
 
     final Endian order;
-    /** 0, or the number with which the last part goes on. */
+    /** The fragment number under which the last part continues in a later packet, or 0 if it is complete. */
     final int fragmented;
-    /** 0, or the number of the packet whose last part the first one continues. */
+    /** The fragment number of the packet whose last part the first part continues, or 0 if it starts a message. */
     final int continuation;
 
     private final long sum;
@@ -44,7 +47,7 @@ final class MessagePacket {
         return sum.getValue();
     }
 
-    /** {@code null} if it holds no message; then what is behind its headers is blanked. */
+    /** Parses a packet. If it holds no valid message, zeroes everything after its headers and returns {@code null}. */
     static @Nullable MessagePacket read(Endian order, byte[] bytes, int offset, Places.Part part) {
         if (part.length() < PackedLayout.FIXED_BYTES) {
             part.blankFrom(0);
@@ -84,12 +87,12 @@ final class MessagePacket {
         return bounds[part + 1] - bounds[part];
     }
 
-    /** The first bytes of a part, at most {@link #HEAD_BYTES}. */
+    /** Returns the first bytes of a part, at most {@link #HEAD_BYTES}. */
     byte[] head(int part) {
         return heads[part];
     }
 
-    /** Blanks a part from one of its bytes on, everywhere. */
+    /** Zeroes a part from the given byte onward, in all copies. */
     void blank(int part, int from) {
         copies.forEach(copy -> copy.blank(bounds[part] + from, bounds[part + 1]));
     }

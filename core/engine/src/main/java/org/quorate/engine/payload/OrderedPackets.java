@@ -10,16 +10,19 @@ import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.McastMessage;
 
 /**
- * Collects the packets of messages of each sender, however often and in which order they came, and shows them to its {@link
- * SenderMessages} in the order in which they were sent.
+ * Collects the message packets of each sender, including duplicates and reordered ones, and passes them to its
+ * {@link SenderMessages} in the order in which they were sent.
  */
 final class OrderedPackets {
     private record Ring(int rep, long seq) {}
 
-    /** In the order in which the node first heard of them: numbers can begin anew. */
+    /**
+     * The packets of each sender. Rings are kept in the order in which the node first saw them, because ring numbers
+     * can restart.
+     */
     private final Map<Integer, Map<Ring, TreeMap<Integer, MessagePacket>>> senders = new LinkedHashMap<>();
 
-    /** Other bytes under a number already seen: nobody knows what they continue. */
+    /** Packets that reuse a sequence number with different content. It is not known which message they continue. */
     private final List<MessagePacket> strays = new ArrayList<>();
 
     void packet(McastMessage mcast, Endian order, byte[] bytes, int offset, Places.Part part) {

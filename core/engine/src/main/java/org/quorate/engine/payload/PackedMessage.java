@@ -10,13 +10,13 @@ import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.Group;
 import org.quorate.totem.PackedLayout;
 
-/** One message of a service in one or more packets (spec 20 §7.2, spec 30 §1.3). */
+/** One service message, which spans one or more packets (spec 20 §7.2, spec 30 §1.3). */
 final class PackedMessage {
     private record Piece(MessagePacket packet, int part) {}
 
     private static final int PLOAD_DATA = 1;
 
-    /** With which number it goes on. */
+    /** The fragment number under which the message continues. */
     int lastFragment;
 
     private final List<Piece> pieces = new ArrayList<>(1);
@@ -51,7 +51,7 @@ final class PackedMessage {
         }
     }
 
-    /** It is complete: what is of applications in it goes. */
+    /** Zeroes the application payload of the message, which must be complete. */
     void blankPayload(Endian order) {
         byte[] start = length < head.length ? Arrays.copyOf(head, length) : head;
         int count = start.length < PackedLayout.GROUP_COUNT_BYTES ? 0 : order.getU16(start, 0);
@@ -78,7 +78,8 @@ final class PackedMessage {
             int kept = services ? kept(ServiceHeader.id(order, start, at), length - at) : Integer.MAX_VALUE;
             boolean whole = pieces.size() == 1 || ServiceHeader.claimedSize(order, start, at) == length - at;
             if (!whole) {
-                // fragment numbers repeat: the end of another message may stand for the rest of these headers
+                // Fragment numbers repeat, so the end of another message may have taken the place of the rest of these
+                // headers.
                 blankFrom(firstPieceLength());
             }
             if (kept < length - at) {
@@ -89,7 +90,7 @@ final class PackedMessage {
         }
     }
 
-    /** How many bytes of a service's message are its own. */
+    /** Returns how many bytes of a message belong to the service itself and are not application payload. */
     private static int kept(int id, int size) {
         ServiceId service = ServiceId.ofNumber(id >>> 16);
         int function = id & 0xFFFF;

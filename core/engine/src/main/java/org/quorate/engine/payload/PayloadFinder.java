@@ -9,11 +9,15 @@ import org.quorate.knet.packet.PmtudPacket;
 import org.quorate.totem.wire.Header;
 
 /**
- * Finds what applications say in the packets a node received: in whole, packed and fragmented messages, in retransmissions and
- * those of a recovery. What is not known to be anything else is taken for it. First it is shown everything, then it tells.
+ * Finds application payloads in the packets that a node received: in whole, packed and fragmented messages, in
+ * retransmissions and in recovery messages. Any bytes that are not known to be something else count as payload. Callers
+ * first pass in all packets, then call {@link #finish}, and then query the results.
  */
 public final class PayloadFinder {
-    /** What is looked at of a packet that is none: enough to tell it from one (spec 10 §3, spec 20 §2.2). */
+    /**
+     * The number of bytes kept of an invalid packet. They are enough to distinguish it from a valid one (spec 10 §3,
+     * spec 20 §2.2).
+     */
     private static final int MAGIC_BYTES = 2;
 
     private final Map<Long, Blanks> datagrams = new HashMap<>();
@@ -25,21 +29,21 @@ public final class PayloadFinder {
     private final PingPacket ping = new PingPacket();
 
     /**
-     * A datagram was received.
+     * Examines a received datagram.
      *
-     * @param input number by which it is asked for later
-     * @param content the packet in clear, or the datagram if it could not be opened
+     * @param input the number by which it is queried later
+     * @param content the decrypted packet, or the datagram if it could not be decrypted
      */
     public void datagram(long input, byte[] content) {
         Blanks blanks = new Blanks();
         boolean isOpen = look(content, blanks);
-        // most are tokens and pings, of which nothing is to be remembered
+        // Most datagrams are tokens and pings, which need no entry.
         if (isOpen || !blanks.isEmpty()) {
             datagrams.put(input, blanks);
         }
     }
 
-    /** Whether the end decides. */
+    /** Examines a packet, and returns whether its ranges can still change before {@link #finish}. */
     private boolean look(byte[] content, Blanks blanks) {
         if (content.length >= Header.BYTES && Header.byteOrder(content, 0) != null) {
             return ring.message(content, 0, Places.of(blanks, 0, content.length));
@@ -85,10 +89,10 @@ public final class PayloadFinder {
     }
 
     /**
-     * A received message was decompressed.
+     * Examines a received message after its decompression.
      *
-     * @param input number by which it is asked for later
-     * @param index if there are several in one input
+     * @param input the number by which it is queried later
+     * @param index distinguishes several messages in one input
      */
     public void decompressed(long input, int index, byte[] message) {
         Blanks blanks = new Blanks();
@@ -96,18 +100,18 @@ public final class PayloadFinder {
         boolean _ = ring.message(message, 0, Places.of(blanks, 0, message.length));
     }
 
-    /** All has been shown. */
+    /** Completes the analysis after all packets have been passed in. */
     public void finish() {
         fragments.finish();
         ordered.finish();
     }
 
-    /** What is to be zeros in this datagram. */
+    /** Returns the ranges to zero in this datagram. */
     public Blanks ofDatagram(long input) {
         return datagrams.getOrDefault(input, Blanks.NONE);
     }
 
-    /** What is to be zeros in this decompressed message. */
+    /** Returns the ranges to zero in this decompressed message. */
     public Blanks ofDecompressed(long input, int index) {
         return decompressed.getOrDefault(input, Map.of()).getOrDefault(index, Blanks.NONE);
     }

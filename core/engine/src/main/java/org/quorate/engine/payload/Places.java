@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the bytes of a message are kept: in one array, in several behind each other, or more than once. What is blanked in the
- * message is blanked there, also in places that become known later.
+ * Tracks where the bytes of a message are stored: in one array, spread over several, or in multiple copies. Zeroing a
+ * range of the message zeroes it in all those locations, including ones that are added later.
  */
 final class Places {
     private record Extent(int begin, int end, Blanks blanks, int shift) {
@@ -19,21 +19,21 @@ final class Places {
     private final List<Extent> extents = new ArrayList<>(1);
     private final List<Range> blanked = new ArrayList<>(1);
 
-    /** Bytes in one place from {@code offset} on. */
+    /** Returns a message whose bytes are in a single location, starting at {@code offset}. */
     static Part of(Blanks blanks, int offset, int length) {
         Places places = new Places();
         places.add(0, length, blanks, offset);
         return new Part(places, 0, length);
     }
 
-    /** The message's bytes from {@code at} on are also to be found there. */
+    /** Adds a location of the message's bytes from position {@code at} onward. */
     void add(int at, int length, Blanks blanks, int offset) {
         Extent extent = new Extent(at, at + length, blanks, offset - at);
         extents.add(extent);
         blanked.forEach(range -> extent.blank(range.begin(), range.end()));
     }
 
-    /** As {@link #add}, for every place of a part of the message. */
+    /** Calls {@link #add} for every location of a part of the message. */
     void addAll(int at, Places part) {
         for (Extent extent : part.extents) {
             add(at + extent.begin(), extent.end() - extent.begin(), extent.blanks(), extent.begin() + extent.shift());
@@ -47,9 +47,9 @@ final class Places {
         }
     }
 
-    /** Some bytes of a message. */
+    /** A range of bytes within a message. */
     record Part(Places places, int offset, int length) {
-        /** Everything from here on. */
+        /** Zeroes everything from this position onward. */
         void blankFrom(int begin) {
             blank(begin, length);
         }
@@ -58,7 +58,7 @@ final class Places {
             places.blank(offset + begin, offset + end);
         }
 
-        /** The rest from here on. */
+        /** Returns the rest of the range from this position onward. */
         Part from(int begin) {
             return new Part(places, offset + begin, length - begin);
         }

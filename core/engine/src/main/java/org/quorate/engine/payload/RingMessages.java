@@ -7,7 +7,10 @@ import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.Verdict;
 
-/** Totem's own messages stay; ordered ones are looked into, those that carry one of an old ring too (spec 20 §2.4). */
+/**
+ * Classifies Totem messages. Totem's control messages are kept as they are. Ordered messages are searched for payloads,
+ * including those that encapsulate a message of an old ring (spec 20 §2.4).
+ */
 final class RingMessages {
     private final OrderedPackets ordered;
     private final McastMessage mcast = new McastMessage();
@@ -17,9 +20,9 @@ final class RingMessages {
     }
 
     /**
-     * One message as it came from the network, from {@code offset} on.
+     * Examines one message as it came from the network, starting at {@code offset}.
      *
-     * @return whether the end decides what becomes of it
+     * @return whether its ranges can still change until all packets have been examined
      */
     boolean message(byte[] bytes, int offset, Places.Part part) {
         if (part.length() < Header.BYTES) {

@@ -6,15 +6,16 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the messages of one sender through its packets (spec 20 §7.4). A synchronisation interrupts the messages before it, and
- * those go on after it: so several can be half done, the last one begun first. What is never complete nobody gets; it is blanked.
+ * Reassembles the messages of one sender from its packets (spec 20 §7.4). A synchronization interrupts earlier
+ * messages, which continue after it, so several messages can be incomplete at once. The most recent one is matched
+ * first. A message that is never completed is never delivered, and is zeroed.
  */
 final class SenderMessages {
     private static final int MOST_HALF_DONE = 4;
 
     private final Deque<PackedMessage> halfDone = new ArrayDeque<>();
 
-    /** The next packet. */
+    /** Processes the sender's next packet. */
     void packet(MessagePacket packet) {
         int last = packet.parts() - 1;
         for (int i = 0; i <= last; i++) {

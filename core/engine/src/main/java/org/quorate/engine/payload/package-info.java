@@ -1,4 +1,4 @@
-/** What applications say, found in the packets that carry it, so that a recording can do without. */
+/** Finds application payloads in network packets, so that they can be removed from a recording. */
 @NullMarked
 package org.quorate.engine.payload;
 

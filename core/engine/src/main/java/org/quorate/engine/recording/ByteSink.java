@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.quorate.base.wire.Endian;
 
-/** Bytes that grow. Numbers are little endian base 128, 1 to 10 bytes; signed ones in zigzag order. */
+/**
+ * A growable byte buffer for encoding. Numbers are little-endian base-128 varints of 1 to 10 bytes; signed ones use
+ * zigzag encoding.
+ */
 final class ByteSink {
     private static final int SHORTEST = 64;
 
@@ -35,7 +38,7 @@ final class ByteSink {
         size = 0;
     }
 
-    /** Room for this many more without growing. */
+    /** Ensures that there is space for this many more bytes. */
     void reserve(int more) {
         if (bytes.length - size < more) {
             bytes = Arrays.copyOf(bytes, Math.max(size + more, 2 * bytes.length));

@@ -4,14 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.quorate.base.wire.Endian;
 
-/** Reads what a {@link ByteSink} wrote; what does not hold together is said with its place. */
+/** Reads what a {@link ByteSink} wrote, and reports inconsistent data with its position. */
 final class ByteSource {
     private final byte[] bytes;
     private final String what;
     private final int end;
     private int at;
 
-    /** @param what the bytes are, for messages */
+    /**
+     * Creates a reader for a range of bytes.
+     *
+     * @param what a description of the bytes, for error messages
+     */
     ByteSource(byte[] bytes, int offset, int length, String what) {
         this.bytes = bytes;
         this.at = offset;
@@ -28,12 +32,12 @@ final class ByteSource {
     }
 
     DamagedRecordingException damaged(String how) {
-        return new DamagedRecordingException(what + " is damaged at its byte " + at + ": " + how);
+        return new DamagedRecordingException(what + " is damaged at byte " + at + ": " + how);
     }
 
     private void need(int count) throws DamagedRecordingException {
         if (count < 0 || count > end - at) {
-            throw damaged(Integer.toUnsignedString(count) + " bytes are announced, " + (end - at) + " are left");
+            throw damaged(Integer.toUnsignedString(count) + " bytes are needed, but only " + (end - at) + " are left");
         }
     }
 
@@ -65,14 +69,14 @@ final class ByteSource {
                 return value;
             }
         }
-        throw damaged("a number does not end");
+        throw damaged("a number is not terminated");
     }
 
-    /** A number that must be an int. */
+    /** Reads a number that must fit in a non-negative int. */
     int integer() throws DamagedRecordingException {
         long value = number();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw damaged(Long.toUnsignedString(value) + " is too large a number");
+            throw damaged(Long.toUnsignedString(value) + " is too large");
         }
         return (int) value;
     }
@@ -94,16 +98,16 @@ final class ByteSource {
         return new String(block(), StandardCharsets.UTF_8);
     }
 
-    /** The value with this position in the enum's declaration. */
+    /** Reads an enum value by its ordinal. */
     <E> E oneOf(E[] values) throws DamagedRecordingException {
         int position = integer();
         if (position >= values.length) {
-            throw damaged(position + " is none of " + Arrays.toString(values));
+            throw damaged(position + " is not an index into " + Arrays.toString(values));
         }
         return values[position];
     }
 
-    /** The next bytes as a source of their own. */
+    /** Returns the next bytes as a separate source. */
     ByteSource part(int length, String name) throws DamagedRecordingException {
         need(length);
         ByteSource part = new ByteSource(bytes, at, length, name);

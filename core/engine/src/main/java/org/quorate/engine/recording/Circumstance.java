@@ -4,28 +4,31 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.engine.LocalClient;
 
-/** What came from outside while an input was handled, and what is worth knowing without a replay. */
+/**
+ * A detail that is recorded with an input: either an external value that the node obtained while handling it, or an
+ * output that is useful without a replay.
+ */
 public sealed interface Circumstance {
     /** A value drawn from the random source. */
     record Drawn(long value) implements Circumstance {}
 
     /**
-     * What one attempt to open a datagram gave.
+     * The result of one attempt to decrypt a datagram.
      *
-     * @param result of {@link org.quorate.knet.crypto.PacketProtection#open}
+     * @param result the result of {@link org.quorate.knet.crypto.PacketProtection#open}
      */
     record Opened(int result) implements Circumstance {}
 
     /**
-     * An output could not be carried out, which ends the node.
+     * An output failed, which makes the node exit.
      *
-     * @param digest of all outputs up to and with this one
-     * @param file where it failed, with
-     * @param line in it
+     * @param digest the checksum of all outputs up to and including this one
+     * @param file the source file in which it failed
+     * @param line the line in that file
      */
     record OutputFailed(int digest, String text, String file, int line) implements Circumstance {}
 
-    /** The machine was asked for something while the configuration was read. */
+    /** The host was queried while the configuration was being read. */
     record Asked(HostAnswer answer) implements Circumstance {}
 
     /** There was no configuration to read. */
@@ -34,29 +37,31 @@ public sealed interface Circumstance {
     /** The session of a client ended with its service. */
     record ClientEnded(LocalClient client) implements Circumstance {}
 
-    /** How something outside of the node was that decided what a request did. */
+    /** The value of an external condition that affected the handling of a request. */
     record Fact(boolean value) implements Circumstance {}
 
     /**
-     * A message was compressed. Only in recordings without payloads, where compression would give something else.
+     * A message was compressed. This only occurs in recordings without payloads, where compressing again would give a
+     * different result.
      *
-     * @param length of the result, or {@link #TOO_LONG}
+     * @param length the length of the result, or {@link #TOO_LONG}
      */
     record Compressed(int length) implements Circumstance {
-        /** The result does not fit where it should go. */
+        /** The result does not fit in the target buffer. */
         public static final int TOO_LONG = -1;
     }
 
     /**
-     * A message was decompressed. Only in recordings without payloads, where the packets do not hold it.
+     * A message was decompressed. This only occurs in recordings without payloads, whose packets do not contain the
+     * message.
      *
-     * @param message the result, or {@code null} if there was none
+     * @param message the result, or {@code null} if decompression failed
      */
     record Decompressed(byte @Nullable [] message) implements Circumstance {}
 
-    /** A line for the log. */
+    /** A line was logged. */
     record Logged(Level level, String text) implements Circumstance {}
 
-    /** An event for subscribers. */
+    /** An event was delivered to subscribers. */
     record Happened(String text) implements Circumstance {}
 }

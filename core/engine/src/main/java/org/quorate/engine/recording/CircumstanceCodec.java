@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.base.log.Level;
 
-/** The circumstances of an input as bytes: a number for the kind, its members, and 0 behind the last. */
+/**
+ * Encodes and decodes the recorded details of an input. Each is a number for its kind followed by its fields, and a 0
+ * ends the list.
+ */
 final class CircumstanceCodec {
     static final int END = 0;
     private static final int DRAWN = 1;
@@ -22,7 +25,7 @@ final class CircumstanceCodec {
 
     private CircumstanceCodec() {}
 
-    /** Frequent, so without an object. */
+    /** Writes a decryption result without allocating an object, because these are frequent. */
     static void opened(ByteSink out, int result) {
         out.u8(OPENED);
         out.signed(result);
@@ -99,7 +102,7 @@ final class CircumstanceCodec {
                         case NOT_DECOMPRESSED -> new Circumstance.Decompressed(null);
                         case LOGGED -> new Circumstance.Logged(level(in), in.text());
                         case HAPPENED -> new Circumstance.Happened(in.text());
-                        default -> throw in.damaged("there is no circumstance of kind " + kind);
+                        default -> throw in.damaged("unknown kind of input detail " + kind);
                     });
         }
         return all;
@@ -112,6 +115,6 @@ final class CircumstanceCodec {
                 return level;
             }
         }
-        throw in.damaged("there is no log level " + word);
+        throw in.damaged("unknown log level " + word);
     }
 }

@@ -5,7 +5,10 @@ import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeInput;
 
-/** Stands for the local clients of a node that is run again: turns what they asked into calls of the node's services. */
+/**
+ * Stands in for the local clients of a replayed node, and turns their recorded requests into calls of the node's
+ * services.
+ */
 public interface ClientReplay {
     /** Calls {@link Node#clientOpened}. */
     void open(NodeInput.ClientOpened input);
@@ -16,33 +19,41 @@ public interface ClientReplay {
     /** Calls {@link Node#clientClosed}. */
     void close(NodeInput.ClientClosed input);
 
-    /** Ends a session from within an input, because its service is unloaded. */
+    /** Ends a session during an input, because its service is being unloaded. */
     void end(LocalClient client);
 
-    /** Makes it for one run. */
+    /** Creates the stand-in for one replay. */
     @FunctionalInterface
     interface Factory {
-        /** For recordings without such clients; with one, replay stops there and says so. */
+        /**
+         * The factory for recordings without local clients. If there is one, the replay stops at its first input and
+         * reports that.
+         */
         Factory NONE = (node, clock) -> new NoClients();
 
-        /** @param clock the node's, in ns */
+        /**
+         * Creates the stand-in.
+         *
+         * @param clock the node's clock, in ns
+         */
         ClientReplay create(Node node, LongSupplier clock);
 
         /**
-         * The request as it is in a recording without payloads: zeros of the same length in the place of what an application says.
+         * Returns the request as it appears in a recording without payloads, with the application payload replaced by
+         * zeros of the same length.
          *
-         * @return the request itself if there is nothing of that kind in it
+         * @return the request itself if it has no payload
          */
         default NodeInput.ClientRequest withoutPayload(NodeInput.ClientRequest request) {
             throw NoClients.refusal(request.client());
         }
     }
 
-    /** Refuses. */
+    /** Rejects every client. */
     final class NoClients implements ClientReplay {
         private static UnsupportedOperationException refusal(LocalClient client) {
             return new UnsupportedOperationException("the recording has requests of a client of "
-                    + client.service().shortName() + ", and this replay knows no clients");
+                    + client.service().shortName() + ", and this replay does not support clients");
         }
 
         @Override

@@ -2,7 +2,9 @@ package org.quorate.engine.recording;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a replay did otherwise than the node that was recorded; only the first time matters, the rest follows from it. */
+/**
+ * Remembers the first point at which a replay differs from the recorded node. Later differences follow from the first.
+ */
 final class Divergences {
     private @Nullable String first;
 

@@ -16,8 +16,9 @@ import org.quorate.engine.StoredState;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
- * Keeps a node's inputs in a bounded memory, so that what it did can be told, and run again as long as its start is among them.
- * Datagrams are kept as the packets that were in them; keys never (docs/operating/recording.md). Belongs to the node's thread.
+ * Keeps a node's inputs in a bounded amount of memory. They show what the node did, and can be replayed as long as they
+ * still include its start. Datagrams are stored decrypted, and keys are never stored (docs/operating/recording.md). The
+ * recorder is confined to the node's thread.
  */
 public final class FlightRecorder implements InputRecorder {
     private static final int NO_INPUT = 0;
@@ -27,14 +28,14 @@ public final class FlightRecorder implements InputRecorder {
     private final HostRecorder host;
     private final SegmentRing ring;
     private final OutputDigest digest = new OutputDigest();
-    /** Of the input being handled; also of what happens before the first one. */
+    /** The details of the current input. Details that arise before the first input are also collected here. */
     private final ByteSink circumstances = new ByteSink(new byte[256]);
 
     private boolean protects;
     private int kind = NO_INPUT;
     private ByteSink record = circumstances;
 
-    // a datagram whose content is not known yet
+    // These fields hold a datagram that has not been decrypted yet.
     private boolean waiting;
     private int link;
     private @Nullable IpAddress source;
@@ -44,13 +45,13 @@ public final class FlightRecorder implements InputRecorder {
     private int length;
 
     /**
-     * Begins a recording, when the configuration has been read and before the node is made.
+     * Starts a recording, after the configuration has been read and before the node is created.
      *
-     * @param product version of the program
-     * @param host through which the configuration was read, and will be when it is read again
-     * @param capacity bytes of memory for inputs, roughly; at least 128 KiB are used
-     * @param epochMillis wall clock now
-     * @param nanos the node's clock now
+     * @param product the version of the program
+     * @param host the host through which the configuration was read, and through which it will be reloaded
+     * @param capacity the approximate memory for inputs, in bytes; at least 128 KiB are used
+     * @param epochMillis the current wall-clock time
+     * @param nanos the current time on the node's clock
      */
     public FlightRecorder(
             String product,
@@ -67,7 +68,7 @@ public final class FlightRecorder implements InputRecorder {
         this.ring = new SegmentRing(capacity);
     }
 
-    /** What the node is to be put into so that it is recorded. */
+    /** Wraps a node's dependencies so that the node is recorded. */
     public NodeSurroundings around(NodeSurroundings plain) {
         return new NodeSurroundings(
                 new RecordedRandom(plain.random()),
@@ -81,20 +82,20 @@ public final class FlightRecorder implements InputRecorder {
     }
 
     /**
-     * What is held now; stays as it is while recording goes on. Between inputs.
+     * Returns a snapshot that is not affected by further recording. It must be called between inputs.
      *
-     * @param reason why it is wanted
+     * @param reason why the snapshot is taken
      */
     public Recording snapshot(String reason) {
         return new Recording(origin, true, ring.snapshot(), reason);
     }
 
-    /** Bytes of memory in use for inputs. */
+    /** Returns the memory in use for inputs, in bytes. */
     public long bytes() {
         return ring.bytes();
     }
 
-    /** Inputs recorded since the start, those no longer held too. */
+    /** Returns the number of inputs recorded since the start, including those that have been discarded. */
     public long inputsEver() {
         return ring.inputsEver();
     }
@@ -167,7 +168,7 @@ public final class FlightRecorder implements InputRecorder {
     @Override
     public void clientOutput(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength) {
         if (kind == NO_INPUT) {
-            return; // a refusal the node knows nothing of
+            return; // The request was rejected without reaching the node.
         }
         digest.clientOutput(head, headLength, body, bodyOffset, bodyLength);
     }
@@ -200,7 +201,7 @@ public final class FlightRecorder implements InputRecorder {
         CircumstanceCodec.write(circumstance, circumstances);
     }
 
-    // ---- what stands between the node and its surroundings
+    // ---- Wrappers around the node's dependencies
 
     private final class RecordedRandom implements RandomSource {
         private final RandomSource random;
@@ -216,7 +217,7 @@ public final class FlightRecorder implements InputRecorder {
             return value;
         }
 
-        /** Bytes become nonces, which go no further than encryption. */
+        /** Random bytes are not recorded. They only become nonces, which affect nothing but encryption. */
         @Override
         public void nextBytes(byte[] target, int start, int count) {
             random.nextBytes(target, start, count);

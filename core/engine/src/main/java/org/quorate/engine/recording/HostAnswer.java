@@ -1,10 +1,10 @@
 package org.quorate.engine.recording;
 
 /**
- * One question to the machine a configuration was read on.
+ * One recorded query to the host on which a configuration was read, with its answer.
  *
- * @param question {@code read}, {@code resolve} and so on, with what was asked for
- * @param answer encoded
+ * @param question the operation, such as {@code read} or {@code resolve}, and its argument
+ * @param answer the encoded answer
  */
 public record HostAnswer(String question, byte[] answer) {
     void write(ByteSink out) {

@@ -14,8 +14,9 @@ import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
 /**
- * A machine whose answers are kept. Keys are not: a key file and the value of {@code totem.key} are kept as bytes of the same length
- * that only tell one key from another, so that a replay knows whether a reload changed the key.
+ * Wraps a host and records its answers. Keys are not recorded: a key file and the value of {@code totem.key} are
+ * replaced by placeholders of the same length. These only distinguish one key from another, so that a replay knows
+ * whether a reload changed the key.
  */
 public final class HostRecorder implements HostEnvironment {
     private static final Pattern INLINE_KEY = Pattern.compile("(?m)^([ \\t]*key[ \\t]*:[ \\t]*)(\\S.*?)([ \\t]*)$");
@@ -26,7 +27,12 @@ public final class HostRecorder implements HostEnvironment {
     private final List<byte[]> keys = new ArrayList<>();
     private List<HostAnswer> answers = new ArrayList<>();
 
-    /** @param configurationFile as it is asked for; all files but it and those of {@code uidgid.d} beside it are keys */
+    /**
+     * Wraps a host.
+     *
+     * @param configurationFile the path as it is passed to {@link #read}; all other files, except those in the adjacent
+     *     {@code uidgid.d}, are treated as keys
+     */
     public HostRecorder(HostEnvironment host, String configurationFile) {
         this.host = host;
         this.configurationFile = configurationFile;
@@ -34,7 +40,7 @@ public final class HostRecorder implements HostEnvironment {
         this.uidGidDirectory = (slash < 0 ? "." : configurationFile.substring(0, slash)) + "/uidgid.d/";
     }
 
-    /** What was asked since the last call. */
+    /** Returns the queries since the last call. */
     List<HostAnswer> take() {
         List<HostAnswer> taken = answers;
         answers = new ArrayList<>();
@@ -83,7 +89,10 @@ public final class HostRecorder implements HostEnvironment {
         return kept.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Printable bytes of the same length: the number of the key among those seen, and stars. */
+    /**
+     * Returns a printable placeholder of the same length: the number of the key among those seen, padded with
+     * asterisks.
+     */
     private byte[] standIn(byte[] key) {
         byte[] result = new byte[key.length];
         Arrays.fill(result, (byte) '*');

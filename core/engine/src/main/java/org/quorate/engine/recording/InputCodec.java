@@ -8,7 +8,7 @@ import org.quorate.engine.NodeInput;
 import org.quorate.knet.SendError;
 import org.quorate.services.framework.ServiceId;
 
-/** Inputs as bytes. The numbers are those of the file: they never get another meaning. */
+/** Encodes and decodes inputs. The kind numbers are part of the file format and must never change their meaning. */
 final class InputCodec {
     static final int START = 1;
     static final int DATAGRAM = 2;
@@ -32,7 +32,9 @@ final class InputCodec {
     static final int CLIENT_OPENED = 20;
     static final int CLIENT_REQUEST = 21;
     static final int CLIENT_CLOSED = 22;
-    /** As {@link #SEND_REFUSED}, with how many messages were lost if that is not one. */
+    /**
+     * The same as {@link #SEND_REFUSED}, followed by the number of lost messages. It is used if that number is not one.
+     */
     static final int SENDS_REFUSED = 23;
 
     static final int OPEN_WINDOW = 24;
@@ -204,7 +206,7 @@ final class InputCodec {
             case CLIENT_OPENED -> new NodeInput.ClientOpened(client(in), in.integer());
             case CLIENT_REQUEST -> new NodeInput.ClientRequest(client(in), (int) in.signed(), in.block());
             case CLIENT_CLOSED -> new NodeInput.ClientClosed(client(in));
-            default -> throw in.damaged("there is no input of kind " + kind);
+            default -> throw in.damaged("unknown kind of input " + kind);
         };
     }
 
@@ -224,7 +226,7 @@ final class InputCodec {
         int number = in.integer();
         ServiceId service = ServiceId.ofNumber(number);
         if (service == null) {
-            throw in.damaged("there is no service " + number);
+            throw in.damaged("unknown service " + number);
         }
         return new LocalClient(service, in.number());
     }
@@ -244,7 +246,7 @@ final class InputCodec {
                 return kind;
             }
         }
-        throw in.damaged("there is no send error " + name);
+        throw in.damaged("unknown send error " + name);
     }
 
     private static CmapValue value(ByteSource in) throws DamagedRecordingException {

@@ -6,16 +6,17 @@ import org.quorate.engine.Behavior;
 import org.quorate.engine.StoredState;
 
 /**
- * What a node was made of, before its first input.
+ * The initial state of a recorded node, before its first input.
  *
- * @param product version of the program
- * @param nodeId unsigned
- * @param epochMillis wall clock when the recording began
+ * @param product the version of the program
+ * @param nodeId the unsigned node id
+ * @param epochMillis the wall-clock time when the recording began
  * @param nanos the node's clock at that time
- * @param configurationFile path of corosync.conf
- * @param stored what the node remembered
- * @param host what the machine answered while the configuration was read
- * @param behavior as {@link org.quorate.engine.NodeSurroundings#behavior}; a file tells it by its layout
+ * @param configurationFile the path of corosync.conf
+ * @param stored the node's persistent state
+ * @param host the host's answers while the configuration was read
+ * @param behavior the {@link org.quorate.engine.NodeSurroundings#behavior}; in a file it follows from the layout
+ *     version
  */
 record Origin(
         String product,
@@ -54,7 +55,7 @@ record Origin(
             host.add(HostAnswer.read(in));
         }
         if (!in.isAtEnd()) {
-            throw in.damaged("more follows than belongs there");
+            throw in.damaged("unexpected data follows the header");
         }
         return new Origin(product, nodeId, epochMillis, nanos, file, stored, host, behavior);
     }

@@ -11,8 +11,8 @@ import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
 
 /**
- * A checksum over everything a node ever put out, except what applications say: of messages in packets it takes the headers up to
- * the lengths of the messages in them, and all of any other packet.
+ * A checksum over all outputs of a node except application payloads. For a packet of messages it covers the headers, up
+ * to and including the message lengths. Any other packet is covered completely.
  */
 final class OutputShape {
     private final CRC32C sum = new CRC32C();
@@ -25,7 +25,7 @@ final class OutputShape {
         sum.update(bytes, offset, length);
     }
 
-    /** One packet in clear. */
+    /** Adds one unencrypted packet. */
     void packet(byte[] packet, int offset, int length) {
         sum.update(packet, offset, Math.min(length, headers(packet, offset, length)));
     }

@@ -7,16 +7,16 @@ import org.quorate.engine.NodeInput;
 /**
  * One input of a recording.
  *
- * @param number from 0, the start
- * @param nanos the node's clock
- * @param digest of everything put out up to its end
+ * @param number the position in the recording; input 0 is the start
+ * @param nanos the time on the node's clock
+ * @param digest the checksum of all outputs up to the end of this input
  */
 public record RecordedInput(long number, long nanos, NodeInput input, List<Circumstance> circumstances, int digest) {
     public RecordedInput {
         circumstances = List.copyOf(circumstances);
     }
 
-    /** What was logged, from notices upwards, and what subscribers were told, in order. */
+    /** Returns the log lines of level notice and above, and the events for subscribers, in order. */
     public List<String> notes() {
         return circumstances.stream()
                 .flatMap(circumstance -> switch (circumstance) {

@@ -13,7 +13,7 @@ import org.quorate.engine.ReloadAnswer;
 import org.quorate.knet.PreparedDatagram;
 import org.quorate.services.framework.ServiceId;
 
-/** Sums up what a node puts out, and keeps what the world answers to it. */
+/** Wraps a node's outputs: adds them to the checksum, and records their results. */
 final class RecordedOutputs implements NodeOutputs {
     private final NodeOutputs outputs;
     private final OutputDigest digest;
@@ -49,7 +49,7 @@ final class RecordedOutputs implements NodeOutputs {
         }
     }
 
-    /** What an output throws ends the node, and must do so in a replay. */
+    /** Records an exception from an output. It makes the node exit, and must do the same in a replay. */
     private void noteFailure(Throwable failure) {
         StackTraceElement[] trace = failure.getStackTrace();
         String file = trace.length == 0 ? null : trace[0].getFileName();
@@ -100,7 +100,7 @@ final class RecordedOutputs implements NodeOutputs {
         }
     }
 
-    /** Not part of the digest: it takes effect only after the last input. */
+    /** The exit notice is not part of the digest, because it only takes effect after the last input. */
     @Override
     public void prepareExitNotice(List<PreparedDatagram> datagrams) {
         outputs.prepareExitNotice(datagrams);

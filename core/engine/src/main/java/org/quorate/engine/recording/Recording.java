@@ -10,12 +10,15 @@ import java.util.zip.CRC32C;
 import org.quorate.engine.Behavior;
 
 /**
- * What a flight recorder held at one moment. In a file: a magic line, then blocks of a type, a length, a checksum and bytes; first
- * the origin, then segments, then the end, without which the file is cut off. Layout 1 was as 2 is, without the byte in front of
- * the origin that says whether payloads are in it. Layouts 3 to 7 are as 2, too, but their nodes have another {@link Behavior}.
+ * A snapshot of a flight recorder.
+ *
+ * <p>A file starts with a magic line, followed by blocks that each have a type, a length, a checksum and content. The
+ * first block is the origin, then come the segments, and then the end block, without which the file is truncated.
+ * Layout 1 is like layout 2, but lacks the byte before the origin that says whether payloads are included. Layouts 3 to
+ * 7 have the same format as 2, but their nodes have a different {@link Behavior}.
  */
 public final class Recording {
-    /** First bytes of every file, the version of its layout in them. */
+    /** The first bytes of every file, which include the layout version. */
     private static final byte[] MAGIC = "quorate recording 7\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final int VERSION_AT = MAGIC.length - 2;
@@ -48,68 +51,77 @@ public final class Recording {
         return origin;
     }
 
-    // ---- what it is about
+    // ---- Metadata
 
-    /** Version of the program that was recorded. */
+    /** Returns the version of the program that was recorded. */
     public String product() {
         return origin.product();
     }
 
-    /** Unsigned. */
+    /** Returns the unsigned id of the recorded node. */
     public int nodeId() {
         return origin.nodeId();
     }
 
-    /** Why it was written. */
+    /** Returns why the recording was written. */
     public String reason() {
         return reason;
     }
 
-    /** Whether what applications said is in it, or zeros of the same length (docs/operating/recording.md). */
+    /**
+     * Returns whether the recording contains application payloads. If not, they are replaced by zeros
+     * (docs/operating/recording.md).
+     */
     public boolean hasPayloads() {
         return payloads;
     }
 
-    /** Whether the node's start is in it, without which it cannot be run again. */
+    /** Returns whether the recording includes the node's start. Without it, the recording cannot be replayed. */
     public boolean hasStart() {
         return segments.isEmpty() || segments.getFirst().firstInput() == 0;
     }
 
-    /** Number of the first input, from 0. */
+    /** Returns the number of the first input, counted from 0. */
     public long firstInput() {
         return segments.isEmpty() ? 0 : segments.getFirst().firstInput();
     }
 
-    /** How many inputs are in it. */
+    /** Returns the number of inputs in the recording. */
     public long inputs() {
         return segments.stream().mapToLong(Segment::inputs).sum();
     }
 
-    /** Wall clock when the node started, in ms since 1970. */
+    /** Returns the wall-clock time at which the node started, in ms since 1970. */
     public long startEpochMillis() {
         return origin.epochMillis();
     }
 
-    /** From the first input to the last, in ns. */
+    /** Returns the time from the first input to the last, in ns. */
     public long durationNanos() {
         return segments.isEmpty()
                 ? 0
                 : segments.getLast().lastNanos() - segments.getFirst().firstNanos();
     }
 
-    /** The wall clock in ms since 1970 at a time of the node's clock, as it was set when the node started. */
+    /**
+     * Converts a time on the node's clock to ms since 1970, using the wall clock as it was set when the node started.
+     */
     public long epochMillis(long nanos) {
         return origin.epochMillis() + Math.floorDiv(nanos - origin.nanos(), 1_000_000L);
     }
 
-    /** Takes the inputs one after the other. */
+    /** Receives the inputs in order. */
     @FunctionalInterface
     public interface Visitor {
-        /** @return whether to go on */
+        /**
+         * Handles one input.
+         *
+         * @return whether to continue
+         */
         boolean visit(RecordedInput input) throws DamagedRecordingException;
     }
 
-    /** Shows all inputs in order. */
+    /** Passes all inputs to the visitor, in order. */
     public void visit(Visitor visitor) throws DamagedRecordingException {
         for (Segment segment : segments) {
             ByteSource in = segment.plain();
@@ -128,12 +140,12 @@ public final class Recording {
                 }
             }
             if (!in.isAtEnd()) {
-                throw in.damaged("more follows than its " + segment.inputs() + " inputs");
+                throw in.damaged("unexpected data follows its " + segment.inputs() + " inputs");
             }
         }
     }
 
-    // ---- the file
+    // ---- File format
 
     /** Writes the file's content, compressed. */
     public void writeTo(OutputStream out) throws IOException {
@@ -180,7 +192,7 @@ public final class Recording {
     /**
      * Reads a file's content.
      *
-     * @throws DamagedRecordingException if it is none, or not whole
+     * @throws DamagedRecordingException if it is not a recording, or is damaged or truncated
      */
     public static Recording read(byte[] file) throws DamagedRecordingException {
         char layout = layout(file);
@@ -236,10 +248,10 @@ public final class Recording {
     private static char layout(byte[] file) throws DamagedRecordingException {
         int common = Math.min(file.length, VERSION_AT);
         if (common == 0 || !Arrays.equals(file, 0, common, MAGIC, 0, common)) {
-            throw new DamagedRecordingException("this is not a recording of quorate");
+            throw new DamagedRecordingException("this is not a Quorate recording");
         }
         if (file.length < MAGIC.length) {
-            throw new DamagedRecordingException("the recording is cut off: it ends after " + file.length + " bytes");
+            throw new DamagedRecordingException("the recording is truncated: it ends after " + file.length + " bytes");
         }
         char layout = (char) file[VERSION_AT];
         boolean known = layout >= FIRST_LAYOUT && layout <= (char) MAGIC[VERSION_AT];
@@ -255,7 +267,7 @@ public final class Recording {
             Segment last = before.getLast();
             if (segment.firstInput() != last.firstInput() + last.inputs()) {
                 throw new DamagedRecordingException("the recording is damaged: " + segment.name() + " follows "
-                        + last.name() + ", what was between them is missing");
+                        + last.name() + ", and the inputs between them are missing");
             }
         }
         return segment;
@@ -277,7 +289,7 @@ public final class Recording {
 
     private static DamagedRecordingException cutOff(byte[] file, List<Segment> segments) {
         return new DamagedRecordingException(
-                "the recording is cut off: it ends after " + file.length + " bytes; " + intact(segments));
+                "the recording is truncated: it ends after " + file.length + " bytes; " + intact(segments));
     }
 
     private static String intact(List<Segment> segments) {

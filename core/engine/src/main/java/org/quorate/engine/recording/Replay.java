@@ -3,46 +3,43 @@ package org.quorate.engine.recording;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Runs a node on the inputs of a recording and compares what it puts out, input by input, with the checksums of what was put out
- * then.
- */
+/** Runs a node on the inputs of a recording and compares its outputs, input by input, with the recorded checksums. */
 public final class Replay {
     /** How a replay ended. */
     public sealed interface Outcome {
         /**
          * Every output was the same.
          *
-         * @param inputs how many
+         * @param inputs the number of inputs that were replayed
          */
         record Identical(long inputs) implements Outcome {}
 
         /**
-         * The node did something else.
+         * The node behaved differently.
          *
-         * @param input with which it began
-         * @param what was different
+         * @param input the first input at which it did
+         * @param what a description of the difference
          */
         record Different(RecordedInput input, String what) implements Outcome {}
 
-        /** The node cannot be run on this recording. */
+        /** The recording cannot be replayed. */
         record Impossible(String reason) implements Outcome {}
     }
 
     /** Whether a replay compares the text of log lines. Their number, order, subsystems and levels are always compared. */
     public enum LogText {
-        /** For a recording of this build, in which any other text is a fault. */
+        /** The mode for a recording of this build, in which any other text is a fault. */
         COMPARED,
-        /** For a recording of another build, whose messages may be worded differently. */
+        /** The mode for a recording of another build, whose messages may be worded differently. */
         IGNORED
     }
 
     private Replay() {}
 
     /**
-     * Runs a recording, and compares the text of log lines too.
+     * Replays a recording, and also compares the text of log lines.
      *
-     * @param clients for requests of clients of corosync's libraries
+     * @param clients handles the requests of clients of corosync's libraries
      * @throws DamagedRecordingException if the inputs cannot be read
      */
     public static Outcome run(Recording recording, ClientReplay.Factory clients, ReplayWatcher watcher)
@@ -51,9 +48,9 @@ public final class Replay {
     }
 
     /**
-     * Runs a recording.
+     * Replays a recording.
      *
-     * @param clients for requests of clients of corosync's libraries
+     * @param clients handles the requests of clients of corosync's libraries
      * @throws DamagedRecordingException if the inputs cannot be read
      */
     public static Outcome run(Recording recording, ClientReplay.Factory clients, ReplayWatcher watcher, LogText logText)
@@ -71,7 +68,7 @@ public final class Replay {
             watcher.onInput(input);
             String difference = node.handle(input);
             if (difference == null && node.digest() != input.digest()) {
-                difference = "what the node put out is not what it put out then";
+                difference = "the node's output differs from the recording";
             }
             if (difference != null) {
                 end.add(new Outcome.Different(input, difference));

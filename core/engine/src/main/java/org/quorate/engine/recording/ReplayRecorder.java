@@ -9,7 +9,10 @@ import org.quorate.engine.InputRecorder;
 import org.quorate.engine.LocalClient;
 import org.quorate.engine.NodeInput;
 
-/** Sums up answers; the inputs of a replay are known. That one reaches the node at all is checked: a dead node takes none. */
+/**
+ * The input recorder of a replayed node. It stores no inputs, but adds answers to the checksum. It also checks that
+ * each input reaches the node, because a node that has exited accepts none.
+ */
 final class ReplayRecorder implements InputRecorder {
     private final OutputDigest digest;
     private final ReplayWatcher watcher;
@@ -23,7 +26,7 @@ final class ReplayRecorder implements InputRecorder {
         this.watcher = watcher;
     }
 
-    /** How things are going to be during the next input. */
+    /** Sets the recorded external conditions for the next input. */
     void expect(Collection<Boolean> nextFacts) {
         facts.clear();
         facts.addAll(nextFacts);
@@ -37,13 +40,13 @@ final class ReplayRecorder implements InputRecorder {
     public boolean fact(boolean now) {
         Boolean then = facts.poll();
         if (then == null) {
-            divergences.note("the node depends on something outside that did not matter then");
+            divergences.note("the node checks an external condition that is not in the recording");
             return now;
         }
         return then;
     }
 
-    /** Whether the node took an input since the last call. */
+    /** Returns whether the node has accepted an input since the last call. */
     boolean takeTaken() {
         boolean was = taken;
         taken = false;
@@ -77,7 +80,7 @@ final class ReplayRecorder implements InputRecorder {
 
     @Override
     public void clientClosedInside(LocalClient client) {
-        // the recording says when
+        // The recording determines when sessions end.
     }
 
     @Override
@@ -94,6 +97,6 @@ final class ReplayRecorder implements InputRecorder {
 
     @Override
     public void handled() {
-        // the replay looks itself
+        // The replay checks the outputs itself.
     }
 }

@@ -7,18 +7,19 @@ import org.quorate.config.ClusterConfiguration;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 
-/** Sees what a node does that is run again, in order. Arrays are valid during the call. */
+/** Observes the inputs and outputs of a replayed node, in order. Arrays are only valid during the call. */
 public interface ReplayWatcher {
-    /** Sees nothing. */
+    /** A watcher that ignores everything. */
     ReplayWatcher NONE = new ReplayWatcher() {};
 
-    /** An input is about to be handled. */
+    /** Is called before an input is handled. */
     default void onInput(RecordedInput input) {}
 
     /**
-     * Datagrams leave, as packets in clear.
+     * Is called when datagrams are sent. They are passed unencrypted.
      *
-     * @param segmentSize bytes of each but the last; with encryption some at the end of each are not of the packet
+     * @param segmentSize the size of each datagram except the last, in bytes; with encryption, some bytes at the end of
+     *     each are not part of the packet
      */
     default void onSend(int link, int hostId, byte[] buffer, int offset, int length, int segmentSize) {}
 
@@ -26,7 +27,7 @@ public interface ReplayWatcher {
 
     default void onStoreExpectedVotesTracking(int barrier) {}
 
-    /** Whether lines of this level are wanted. */
+    /** Returns whether the watcher wants log lines of this level. */
     default boolean isLogEnabled(Level level) {
         return false;
     }
@@ -41,13 +42,13 @@ public interface ReplayWatcher {
 
     default void onGroup(long client, CpgConfiguration configuration) {}
 
-    /** A local client gets a reply or an event of this many bytes. */
+    /** Is called when a local client is sent a reply or an event of this many bytes. */
     default void onClientOutput(int bytes) {}
 
     default void onAnswer(StatusCode status) {}
 
     default void onExit(int status, String where) {}
 
-    /** The input has been handled as it was then. */
+    /** Is called after an input has been handled exactly as recorded. */
     default void afterInput(RecordedInput input) {}
 }

@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.knet.compress.MessageCodec;
 
 /**
- * Compression in a replay. Where the payloads are zeros it would give something else than it did then, so it is not done: lengths
- * and results are in the recording.
+ * Provides compression during a replay. If the payloads are zeroed, compression would give different results than it
+ * originally did, so it is skipped and the lengths and results come from the recording.
  */
 final class ReplayedCodecs implements MessageCodec.Factory {
-    /** Where results come from. */
+    /** The source of the results. */
     enum Source {
-        /** They are worked out. */
+        /** The results are computed. */
         REAL,
-        /** They are worked out, and kept. */
+        /** The results are computed and kept. */
         OBSERVED,
-        /** They are in the recording. */
+        /** The results are taken from the recording. */
         RECORDED
     }
 
@@ -36,7 +36,7 @@ final class ReplayedCodecs implements MessageCodec.Factory {
         this.divergences = divergences;
     }
 
-    /** What is going to be given during the next input. */
+    /** Sets the recorded results for the next input. */
     void expect(List<Circumstance> results) {
         recorded.clear();
         recorded.addAll(results);
@@ -47,7 +47,7 @@ final class ReplayedCodecs implements MessageCodec.Factory {
         return recorded.size();
     }
 
-    /** What was given during this input, if it is observed. */
+    /** Returns the results during this input, if the source is {@link Source#OBSERVED}. */
     List<Circumstance> calls() {
         return List.copyOf(calls);
     }
@@ -94,7 +94,7 @@ final class ReplayedCodecs implements MessageCodec.Factory {
             digest.compressing(message, offset, length);
             if (!(recorded.poll() instanceof Circumstance.Compressed compressed)
                     || compressed.length() > target.length) {
-                divergences.note("the node compresses " + length + " bytes, which it did not then");
+                divergences.note("the node compresses " + length + " bytes, which the recorded node did not");
                 return Circumstance.Compressed.TOO_LONG;
             }
             Arrays.fill(target, 0, Math.max(0, compressed.length()), (byte) 0);
@@ -104,23 +104,23 @@ final class ReplayedCodecs implements MessageCodec.Factory {
         @Override
         public int decompress(byte[] packed, int offset, int length, byte[] target) throws IOException {
             if (!(recorded.poll() instanceof Circumstance.Decompressed decompressed)) {
-                throw notThen("the node decompresses a message, which it did not then");
+                throw diverged("the node decompresses a message, which the recorded node did not");
             }
             if (!isEmpty(packed, offset, length)) {
-                throw notThen("a compressed message is not empty in a recording without payloads");
+                throw diverged("a compressed message is not empty in a recording without payloads");
             }
             byte @Nullable [] message = decompressed.message();
             if (message == null) {
-                throw new IOException("it could not be decompressed then");
+                throw new IOException("the recorded node could not decompress it");
             }
             if (message.length > target.length) {
-                throw notThen("a decompressed message of " + message.length + " bytes is longer than any");
+                throw diverged("a decompressed message of " + message.length + " bytes exceeds the maximum size");
             }
             System.arraycopy(message, 0, target, 0, message.length);
             return message.length;
         }
 
-        private IOException notThen(String what) {
+        private IOException diverged(String what) {
             divergences.note(what);
             return new IOException(what);
         }

@@ -14,7 +14,10 @@ import org.quorate.config.host.FileRead;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
-/** A machine that answers as it did; a question that was not asked then, or not in this order, is a divergence. */
+/**
+ * A host that gives the recorded answers. A query that was not recorded, or that comes in a different order, is a
+ * divergence.
+ */
 final class ReplayedHost implements HostEnvironment {
     private final Deque<HostAnswer> answers = new ArrayDeque<>();
     private final Divergences divergences;
@@ -40,8 +43,8 @@ final class ReplayedHost implements HostEnvironment {
     private <T> T answer(String question, Decoder<T> decoder, Supplier<T> otherwise) {
         HostAnswer next = answers.peek();
         if (next == null || !next.question().equals(question)) {
-            divergences.note("the machine is asked \"" + question + "\", which was "
-                    + (next == null ? "not asked then" : "\"" + next.question() + "\" then"));
+            divergences.note("the node queries the host for \"" + question + "\", but the recording has "
+                    + (next == null ? "no such query" : "\"" + next.question() + "\""));
             return otherwise.get();
         }
         answers.remove();

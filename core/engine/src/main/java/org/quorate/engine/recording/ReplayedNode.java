@@ -18,11 +18,11 @@ import org.quorate.engine.NodeSurroundings;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
- * A node that is run again, with surroundings that give it what it got: time, datagrams, requests, random values, files. What it
- * puts out is summed up.
+ * A node that is being replayed. Its dependencies supply the recorded time, datagrams, requests, random values and
+ * files, and its outputs are added to a checksum.
  */
 final class ReplayedNode {
-    /** The node cannot be run on this recording. */
+    /** Thrown if the recording cannot be replayed. */
     static final class ImpossibleReplayException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -47,10 +47,11 @@ final class ReplayedNode {
     private long nanos;
 
     /**
-     * Makes the node of a recording, before its first input.
+     * Creates the node of a recording, in its state before the first input.
      *
-     * @param source of what compression and decompression give
-     * @throws ImpossibleReplayException if this version of the program does not take the configuration as that one did
+     * @param source the source of compression and decompression results
+     * @throws ImpossibleReplayException if this version of the program does not read the configuration as the recorded
+     *     version did
      */
     static ReplayedNode of(
             Recording recording,
@@ -61,7 +62,7 @@ final class ReplayedNode {
             throws ImpossibleReplayException {
         if (!recording.hasStart()) {
             throw new ImpossibleReplayException("the recording begins with input " + recording.firstInput()
-                    + ": a node can only be run again from its start, which is no longer held");
+                    + ": a replay must begin at the node's start, which is no longer in the recording");
         }
         Origin origin = recording.origin();
         Divergences whileReading = new Divergences();
@@ -116,27 +117,27 @@ final class ReplayedNode {
         outputs.connect(clients::end);
     }
 
-    /** Of all outputs so far. */
+    /** Returns the checksum of all outputs so far. */
     int digest() {
         return digest.value();
     }
 
-    /** Of all outputs so far, without what applications say in them. */
+    /** Returns the checksum of all outputs so far, excluding application payloads. */
     int shape() {
         return digest.shape();
     }
 
-    /** What compression and decompression gave during the last input, if that is observed. */
+    /** Returns the results of compression and decompression during the last input, if they are being observed. */
     List<Circumstance> codecCalls() {
         return codecs.calls();
     }
 
-    /** The output that failed during the last input. */
+    /** Returns the output that failed during the last input, or {@code null}. */
     ReplayedOutputs.@Nullable Failure failure() {
         return outputs.lastFailure();
     }
 
-    /** Lets the output with this place among those of the next input fail, whatever the digest is. */
+    /** Makes the output at this position in the next input fail, regardless of the digest. */
     void failAt(int output) {
         outputs.failAt(output);
     }
@@ -144,7 +145,8 @@ final class ReplayedNode {
     /**
      * Handles the next input.
      *
-     * @return what the node asked of its surroundings that it did not then, or {@code null}; once something is, it stays
+     * @return the first way in which the node's use of its dependencies has differed from the recording, or
+     *     {@code null}; once there is a difference, every later call returns it
      */
     @Nullable
     String handle(RecordedInput input) {
@@ -157,7 +159,7 @@ final class ReplayedNode {
             return String.valueOf(e.getMessage());
         }
         if (!recorder.takeTaken()) {
-            divergences.note("the node did not take this input, it has nothing to do or is over");
+            divergences.note("the node ignored this input, because it has nothing to do or has exited");
         }
         if (divergences.first() == null) {
             int unused = draws.size()
@@ -168,7 +170,7 @@ final class ReplayedNode {
                     + recorder.unusedFacts()
                     + codecs.unused();
             if (unused > 0) {
-                divergences.note("the node asked less of its surroundings than it did then");
+                divergences.note("the node used fewer external values than the recorded node");
             }
         }
         return divergences.first();
@@ -241,7 +243,7 @@ final class ReplayedNode {
         }
     }
 
-    /** Answers are part of the checksum. */
+    /** Discards an answer, which is already covered by the checksum. */
     private static void ignore(StatusCode ignored) {}
 
     private void datagram(NodeInput.Datagram input) {
@@ -252,14 +254,14 @@ final class ReplayedNode {
         node.onDatagram(nanos, input.link(), input.source(), input.port(), wire, 0, input.length());
     }
 
-    // ---- what stands in for randomness and encryption
+    // ---- Stand-ins for randomness and encryption
 
     private final class ReplayedRandom implements RandomSource {
         @Override
         public long nextLong() {
             Long value = draws.poll();
             if (value == null) {
-                divergences.note("the node draws a random value, which it did not then");
+                divergences.note("the node draws a random value, which the recorded node did not");
                 return 0;
             }
             return value;
@@ -271,7 +273,7 @@ final class ReplayedNode {
         }
     }
 
-    /** Takes packets in clear for what the recorded node could open, and leaves them in clear on the way out. */
+    /** Treats the recorded plaintext as the result of decryption, and leaves outgoing packets unencrypted. */
     private final class ReplayedProtection implements PacketProtection {
         private static final int CANNOT_OPEN = -1;
 
@@ -294,7 +296,7 @@ final class ReplayedNode {
         public int open(byte[] sealed, int offset, int length, byte[] clear) {
             Integer result = openings.poll();
             if (result == null) {
-                divergences.note("the node tries to open a datagram, which it did not then");
+                divergences.note("the node tries to decrypt a datagram, which the recorded node did not");
                 return CANNOT_OPEN;
             }
             if (result > 0) {

@@ -20,7 +20,7 @@ import org.quorate.engine.NodeOutputs;
 import org.quorate.engine.ReloadAnswer;
 import org.quorate.services.framework.ServiceId;
 
-/** Sums up what a node puts out that is run again, and answers as the world did. */
+/** Receives the outputs of a replayed node: adds them to the checksum, and returns the recorded results. */
 final class ReplayedOutputs implements NodeOutputs {
     private final OutputDigest digest;
     private final ReplayWatcher watcher;
@@ -35,17 +35,17 @@ final class ReplayedOutputs implements NodeOutputs {
     private @Nullable Consumer<LocalClient> onEnd;
     private Circumstance.@Nullable OutputFailed failure;
     private @Nullable String refusal;
-    /** Outputs of this input that could fail. */
+    /** The number of outputs during this input that can fail. */
     private int outputs;
 
     private int failAt;
     private @Nullable Failure lastFailure;
 
     /**
-     * An output that could not be carried out.
+     * An output that failed.
      *
-     * @param output which one of those of the input that could fail, from 1 on
-     * @param digest up to and with this one
+     * @param output its position among the input's outputs that can fail, starting at 1
+     * @param digest the checksum up to and including this output
      */
     record Failure(int output, int digest) {}
 
@@ -66,7 +66,7 @@ final class ReplayedOutputs implements NodeOutputs {
         this.divergences = divergences;
     }
 
-    /** What the world is going to answer during the next input. */
+    /** Sets the recorded results for the next input. */
     void expect(
             Deque<LocalClient> nextEndings,
             Circumstance.@Nullable OutputFailed nextFailure,
@@ -85,13 +85,16 @@ final class ReplayedOutputs implements NodeOutputs {
         recordedTexts.addAll(texts);
     }
 
-    /** Of this input. */
+    /** Returns the output that failed during this input, or {@code null}. */
     @Nullable
     Failure lastFailure() {
         return lastFailure;
     }
 
-    /** The output that fails during the next input is known by its place, not by the digest; 0 for by the digest. */
+    /**
+     * Identifies the output that fails during the next input by its position instead of by the digest. 0 selects the
+     * digest again.
+     */
     void failAt(int output) {
         failAt = output;
     }
@@ -100,13 +103,13 @@ final class ReplayedOutputs implements NodeOutputs {
         return endings.size();
     }
 
-    /** Who ends the sessions of clients. */
+    /** Sets the callback that ends client sessions. */
     void connect(Consumer<LocalClient> clients) {
         onEnd = clients;
     }
 
-    /** Outputs that could not be carried out then cannot be now. */
-    private void failAsThen() {
+    /** Throws if this output failed in the recording. */
+    private void failIfRecorded() {
         outputs++;
         if (failure != null && (failAt == 0 ? failure.digest() == digest.value() : failAt == outputs)) {
             lastFailure = new Failure(outputs, digest.value());
@@ -123,27 +126,27 @@ final class ReplayedOutputs implements NodeOutputs {
         return failure == null ? 0 : 1;
     }
 
-    // ---- what is summed up and shown
+    // ---- Outputs that are added to the checksum and passed to the watcher
 
     @Override
     public void send(int link, int hostId, byte[] buffer, int offset, int length, int segmentSize) {
         digest.send(link, hostId, buffer, offset, length, segmentSize);
         watcher.onSend(link, hostId, buffer, offset, length, segmentSize);
-        failAsThen();
+        failIfRecorded();
     }
 
     @Override
     public void storeRingSequence(long sequence) {
         digest.storeRingSequence(sequence);
         watcher.onStoreRingSequence(sequence);
-        failAsThen();
+        failIfRecorded();
     }
 
     @Override
     public void storeExpectedVotesTracking(int barrier) {
         digest.storeExpectedVotesTracking(barrier);
         watcher.onStoreExpectedVotesTracking(barrier);
-        failAsThen();
+        failIfRecorded();
     }
 
     @Override
@@ -165,7 +168,7 @@ final class ReplayedOutputs implements NodeOutputs {
     public void openLinks(ClusterConfiguration configuration) {
         digest.openLinks(configuration);
         watcher.onOpenLinks(configuration);
-        failAsThen();
+        failIfRecorded();
     }
 
     @Override
@@ -197,7 +200,7 @@ final class ReplayedOutputs implements NodeOutputs {
             running = ready.configuration();
         }
         if (host.unasked() > 0) {
-            divergences.note("reading the configuration again asks less of the machine than it did then");
+            divergences.note("the reload makes fewer host queries than the recorded one");
         }
         return new ReloadAnswer.Judged(result);
     }
@@ -217,21 +220,21 @@ final class ReplayedOutputs implements NodeOutputs {
     public void event(NodeEvent event) {
         digest.event(event);
         watcher.onEvent(event);
-        failAsThen();
+        failIfRecorded();
     }
 
     @Override
     public void cpgMessage(long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
         digest.cpgMessage(client, senderNodeId, pid, buffer, offset, length);
         watcher.onMessage(client, senderNodeId, pid, buffer, offset, length);
-        failAsThen();
+        failIfRecorded();
     }
 
     @Override
     public void cpgConfiguration(long client, CpgConfiguration configuration) {
         digest.cpgConfiguration(client, configuration);
         watcher.onGroup(client, configuration);
-        failAsThen();
+        failIfRecorded();
     }
 
     @Override

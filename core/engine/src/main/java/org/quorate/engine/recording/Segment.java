@@ -5,16 +5,16 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Some inputs that follow each other, finished.
+ * A completed run of consecutive inputs.
  *
- * @param firstInput number of the first one, from 0 on
- * @param inputs how many, 1 or more
- * @param firstNanos the node's clock at the first
- * @param lastNanos at the last
- * @param plainLength bytes before compression
- * @param deflated whether they are compressed
- * @param bytes holds them from 0 on, may be longer
- * @param length how many there are
+ * @param firstInput the number of the first input, counted from 0
+ * @param inputs the number of inputs, at least 1
+ * @param firstNanos the node's clock at the first input
+ * @param lastNanos the node's clock at the last input
+ * @param plainLength the number of bytes before compression
+ * @param deflated whether the bytes are compressed
+ * @param bytes the encoded inputs, starting at index 0; the array may be longer
+ * @param length the number of valid bytes
  */
 record Segment(
         long firstInput,
@@ -25,10 +25,12 @@ record Segment(
         boolean deflated,
         byte[] bytes,
         int length) {
-    /** Longest segment in a file, in bytes: the largest message of a client and what is around it fits many times. */
+    /**
+     * The maximum size of a segment in a file, in bytes. It is many times the largest client message with its overhead.
+     */
     static final int MAX_BYTES = 64 << 20;
 
-    /** The same in fewer bytes. */
+    /** Returns this segment in compressed form. */
     Segment compressed() {
         if (deflated) {
             return this;
@@ -52,7 +54,7 @@ record Segment(
         return "the segment of inputs " + firstInput + " to " + (firstInput + inputs - 1);
     }
 
-    /** The inputs' bytes. */
+    /** Returns the uncompressed bytes of the inputs. */
     ByteSource plain() throws DamagedRecordingException {
         if (!deflated) {
             return new ByteSource(bytes, 0, length, name());
@@ -78,7 +80,7 @@ record Segment(
         return new ByteSource(plain, 0, plainLength, name());
     }
 
-    // ---- in a file
+    // ---- File format
 
     void write(ByteSink out) {
         out.number(firstInput);

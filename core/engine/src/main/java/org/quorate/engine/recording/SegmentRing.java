@@ -6,23 +6,25 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The last inputs in a bounded memory. They are written into an open segment; a full one is closed, and the oldest make room.
+ * Keeps the most recent inputs in a bounded amount of memory. Inputs are written to an open segment. A full segment is
+ * closed, and the oldest segments are discarded to make space.
  *
- * <p>A segment that took long to fill is compressed when it is closed, about 1 ms for 64 KiB. One of a busy node is not: there
- * compression would cost more than everything else together, and its array is used again when its time is over.
+ * <p>A segment that filled slowly is compressed when it is closed, which takes about 1 ms for 64 KiB. The segments of a
+ * busy node are not compressed, because that would cost more than all other work together. Their arrays are reused
+ * after they are discarded.
  */
 final class SegmentRing {
     private static final int SEGMENT_BYTES = 64 * 1024;
     private static final int SPARES = 4;
 
-    /** A segment filled in less than this stays as it is: at most 128 KiB/s are compressed. */
+    /** A segment that fills in less than this time is not compressed, so at most 128 KiB/s are compressed. */
     private static final long QUIET_NANOS = 500_000_000;
 
     private final long capacity;
     private final ArrayDeque<Segment> closed = new ArrayDeque<>();
     private final ArrayDeque<byte[]> spares = new ArrayDeque<>();
     private long closedBytes;
-    /** Segments from before this input are also in somebody else's hands. */
+    /** Segments that start before this input are shared with a snapshot, so their arrays must not be reused. */
     private long sharedBefore;
 
     private ByteSink open = new ByteSink(new byte[SEGMENT_BYTES]);
@@ -31,18 +33,29 @@ final class SegmentRing {
     private long firstNanos;
     private long lastNanos;
 
-    /** @param capacity bytes of memory, roughly */
+    /**
+     * Creates an empty buffer.
+     *
+     * @param capacity the approximate memory limit, in bytes
+     */
     SegmentRing(long capacity) {
         this(capacity, 0);
     }
 
-    /** @param firstInput number of the first input */
+    /**
+     * Creates an empty buffer.
+     *
+     * @param firstInput the number of the first input
+     */
     SegmentRing(long capacity, long firstInput) {
         this.firstInput = firstInput;
         this.capacity = Math.max(capacity, 2L * SEGMENT_BYTES);
     }
 
-    /** Begins an input: where its bytes go, with the time since the one before already in. */
+    /**
+     * Starts an input, and returns the buffer for its bytes. The time since the previous input has already been
+     * written.
+     */
     ByteSink begin(long nanos) {
         if (open.size() >= SEGMENT_BYTES) {
             close();
@@ -91,17 +104,17 @@ final class SegmentRing {
         return new Segment(firstInput, inputs, firstNanos, lastNanos, open.size(), false, bytes, open.size());
     }
 
-    /** Inputs ever begun. */
+    /** Returns the number of inputs that were ever started. */
     long inputsEver() {
         return firstInput + inputs;
     }
 
-    /** Bytes held. */
+    /** Returns the memory in use, in bytes. */
     long bytes() {
         return closedBytes + open.buffer().length;
     }
 
-    /** All that is held now, not touched by what comes. Between inputs. */
+    /** Returns the current segments, which later inputs do not affect. It must be called between inputs. */
     List<Segment> snapshot() {
         List<Segment> all = new ArrayList<>(closed);
         if (inputs > 0) {

@@ -10,22 +10,23 @@ import org.quorate.engine.NodeInput;
 import org.quorate.engine.payload.PayloadFinder;
 
 /**
- * Makes a recording in which what applications said to each other is zeros: lengths, senders, groups and times stay, and so does
- * everything the services say. The node is run twice: on the recording as it is, to know what compression gave and what its
- * outputs are but for the payloads, and on the copy, which must give the same.
+ * Creates a copy of a recording in which application payloads are replaced by zeros. Lengths, senders, groups, times
+ * and all messages of the services are preserved. The node is replayed twice. The run on the unmodified recording
+ * yields the compression results and a checksum of the outputs without payloads. The run on the copy must produce the
+ * same checksum.
  *
- * <p>A recording without the node's start cannot be run; the copy is then made by looking at its packets alone.
+ * <p>A recording without the node's start cannot be replayed, so its copy is made by examining the packets alone.
  */
 public final class WithoutPayloads {
-    /** What came of it. */
+    /** The result of the attempt. */
     public sealed interface Result {
         /** The recording without payloads. */
         record Copy(Recording recording) implements Result {}
 
         /**
-         * There is no copy that could be trusted.
+         * No trustworthy copy could be made.
          *
-         * @param reason why, a sentence without its full stop
+         * @param reason the explanation, a sentence without its final period
          */
         record Refused(String reason) implements Result {}
     }
@@ -42,11 +43,11 @@ public final class WithoutPayloads {
     private final ClientReplay.Factory clients;
     private final Replay.LogText logText;
     private final PayloadFinder finder = new PayloadFinder();
-    /** What compression gave, by the number of the input; only inputs with any. */
+    /** The compression results by input number, for the inputs that have any. */
     private final Map<Long, List<Circumstance>> codecCalls = new HashMap<>();
-    /** Which output of an input failed; only inputs with one. */
+    /** The position of the failed output by input number, for the inputs that have one. */
     private final Map<Long, Integer> failures = new HashMap<>();
-    /** Of the outputs after each input. */
+    /** The checksum of the outputs, excluding payloads, after each input. */
     private int[] shapes = new int[1024];
 
     /**
@@ -68,7 +69,7 @@ public final class WithoutPayloads {
     public static Result of(Recording recording, ClientReplay.Factory clients, Replay.LogText logText)
             throws DamagedRecordingException {
         if (!recording.hasPayloads()) {
-            return new Result.Refused("it is without payloads already");
+            return new Result.Refused("its payloads have already been removed");
         }
         try {
             return new Result.Copy(new WithoutPayloads(recording, clients, logText).make());
@@ -109,21 +110,21 @@ public final class WithoutPayloads {
         try {
             return ReplayedNode.of(recording, source, clients, ReplayWatcher.NONE, logText);
         } catch (ReplayedNode.ImpossibleReplayException impossible) {
-            throw new RefusedException("the recording cannot be run again here: " + impossible.getMessage());
+            throw new RefusedException("the recording cannot be replayed here: " + impossible.getMessage());
         }
     }
 
-    // ---- the recording as it is
+    // ---- The unmodified recording
 
     private void runOriginal(ReplayedNode node) throws DamagedRecordingException, RefusedException {
         List<String> end = new ArrayList<>();
         recording.visit(input -> {
             String difference = node.handle(input);
             if (difference == null && node.digest() != input.digest()) {
-                difference = "what the node put out is not what it put out then";
+                difference = "the node's output differs from the recording";
             }
             if (difference != null) {
-                end.add("already with payloads the node does not do what it did, from input " + input.number() + " on: "
+                end.add("even with payloads, the replay differs from the recording at input " + input.number() + ": "
                         + difference + "; use the version of the program that recorded it, " + recording.product());
                 return false;
             }
@@ -183,10 +184,11 @@ public final class WithoutPayloads {
             String difference =
                     node.handle(new RecordedInput(number, input.nanos(), without, circumstances, input.digest()));
             if (difference == null && node.shape() != shapes[(int) number]) {
-                difference = "what the node put out differs in more than payloads";
+                difference = "the node's output differs in more than its payloads";
             }
             if (difference != null) {
-                end.add("without payloads the node does something else, from input " + number + " on: " + difference);
+                end.add("without payloads, the replay differs from the recording at input " + number + ": "
+                        + difference);
                 return false;
             }
             write(without, input.nanos(), failedAsNow(circumstances, node.failure()), node.digest(), copy);
@@ -210,7 +212,7 @@ public final class WithoutPayloads {
         return without;
     }
 
-    /** The digest by which the output is known that failed is another one now. */
+    /** Updates the digest that identifies the failed output, because it is different in the copy. */
     private static List<Circumstance> failedAsNow(
             List<Circumstance> circumstances, ReplayedOutputs.@Nullable Failure failure) {
         if (failure == null) {

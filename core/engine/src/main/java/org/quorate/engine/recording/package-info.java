@@ -1,6 +1,6 @@
 /**
- * The flight recorder: a node's inputs in a bounded memory, the file they are written to, and the replay that runs a node on them
- * again and compares what it puts out.
+ * The flight recorder. It keeps a node's inputs in bounded memory and writes them to a file. A replay runs a node on
+ * those inputs and compares its outputs with the recording.
  */
 @NullMarked
 package org.quorate.engine.recording;

@@ -10,7 +10,7 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PingPacket;
 import org.quorate.totem.wire.McastMessage;
 
-/** Packets made by hand: what stays of each, and what becomes zeros. */
+/** Tests which bytes of handcrafted packets are kept and which are zeroed. */
 final class PayloadFinderTest {
     private static final int SENDER = 3;
     private static final int MCAST_AT = DataPacket.HEADER_BYTES;
@@ -29,7 +29,7 @@ final class PayloadFinderTest {
         return bytes;
     }
 
-    /** A message to the group of services, filled, as it is packed. */
+    /** Returns a filled message to the services group, in packed form. */
     private static byte[] message(int id, int length) {
         byte[] message = filled(GROUP_HEADER + length);
         Endian.LITTLE.putShort(message, 0, 1);
@@ -67,7 +67,7 @@ final class PayloadFinderTest {
         finder.finish();
     }
 
-    /** Of a packet shown, by its position: bytes from {@code begin} on are zeros, those before are as they were. */
+    /** Asserts that the packet with this number is zeroed from {@code begin} onward, and unchanged before that. */
     private void assertZerosFrom(long number, byte[] packet, int begin) {
         byte[] after = finder.ofDatagram(number).applyTo(packet);
         assertThat(after).hasSameSizeAs(packet).startsWith(Arrays.copyOf(packet, begin));
@@ -105,7 +105,10 @@ final class PayloadFinderTest {
         assertZerosFrom(0, packet, PACKET_AT + 10);
     }
 
-    /** A lost packet makes the rest of another message look like that of a service's: its length tells. */
+    /**
+     * After a lost packet, the rest of another message looks like the rest of a service message. The length reveals the
+     * mismatch.
+     */
     @Test
     void aServicesMessageOfTheWrongLengthGoes() {
         byte[] first = packet(1, 0, 1, Arrays.copyOf(message(VOTEQUORUM_NODEINFO, 32), 30));
@@ -232,7 +235,7 @@ final class PayloadFinderTest {
         assertZerosFrom(1, ping, PingPacket.BYTES);
     }
 
-    /** Nothing an attacker sends makes it fail, and nothing becomes longer or shorter. */
+    /** No hostile input makes the finder fail or changes the length of a packet. */
     @Test
     void anythingCanBeShown() {
         long seed = System.nanoTime();

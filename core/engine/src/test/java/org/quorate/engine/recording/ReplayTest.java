@@ -47,7 +47,7 @@ import org.quorate.engine.NodeSurroundings;
 import org.quorate.engine.ReloadAnswer;
 import org.quorate.engine.StoredState;
 
-/** A node alone in its ring, with a key, recorded: what is in the file, and what a replay finds. */
+/** Records a single node that has a key, and tests the content of the file and the results of replays. */
 final class ReplayTest {
     private static final String CONF = "/etc/corosync/corosync.conf";
     private static final String LITTLE_MEMORY = "little-memory";
@@ -59,7 +59,7 @@ final class ReplayTest {
     private final FlightRecorder recorder;
     private final Node node;
     private long nanos;
-    /** What the recorded node logs in place of a line, as if it were of another build. */
+    /** Rewrites the lines that the recorded node logs, to simulate another build. */
     private Function<LogEvent, List<LogEvent>> otherBuild = List::of;
 
     ReplayTest(TestInfo test) {
@@ -105,7 +105,7 @@ final class ReplayTest {
         machine.addFile(CONF, conf.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** What the node puts out goes nowhere. */
+    /** Discards the node's outputs. */
     private final class World implements NodeOutputs {
         private Cmap cmap = new Cmap();
         private @Nullable RunningConfiguration running;
@@ -342,7 +342,7 @@ final class ReplayTest {
         assertThat(replay(of(recording.origin(), inputs)))
                 .isInstanceOfSatisfying(
                         Replay.Outcome.Different.class,
-                        different -> assertThat(different.what()).contains("asked less"));
+                        different -> assertThat(different.what()).contains("used fewer external values"));
     }
 
     @Test
@@ -360,10 +360,11 @@ final class ReplayTest {
         assertThat(replay(recording))
                 .isInstanceOfSatisfying(
                         Replay.Outcome.Impossible.class,
-                        impossible -> assertThat(impossible.reason()).contains("only be run again from its start"));
+                        impossible ->
+                                assertThat(impossible.reason()).contains("a replay must begin at the node's start"));
     }
 
-    /** Recording goes on after a snapshot, and does not touch it. */
+    /** Recording continues after a snapshot, and does not modify it. */
     @Test
     void aSnapshotStays() throws IOException, DamagedRecordingException {
         Recording early = live();
@@ -381,7 +382,7 @@ final class ReplayTest {
             assertThatThrownBy(() -> Recording.read(part))
                     .as("%d of %d bytes", length, whole.length)
                     .isInstanceOf(DamagedRecordingException.class)
-                    .hasMessageMatching("(?s)(this is not a recording of quorate|the recording is cut off: .*)");
+                    .hasMessageMatching("(?s)(this is not a Quorate recording|the recording is truncated: .*)");
         }
     }
 
@@ -431,7 +432,7 @@ final class ReplayTest {
                 .containsOnly(0)
                 .hasSize(20);
         assertThat(WithoutPayloads.of(copy, ClientReplay.Factory.NONE))
-                .isEqualTo(new WithoutPayloads.Result.Refused("it is without payloads already"));
+                .isEqualTo(new WithoutPayloads.Result.Refused("its payloads have already been removed"));
     }
 
     @Test
@@ -473,7 +474,7 @@ final class ReplayTest {
         assertThat(WithoutPayloads.of(of(recording.origin(), inputs), ClientReplay.Factory.NONE))
                 .isInstanceOfSatisfying(
                         WithoutPayloads.Result.Refused.class,
-                        refused -> assertThat(refused.reason()).contains("from input 10 on"));
+                        refused -> assertThat(refused.reason()).contains("at input 10:"));
     }
 
     @Test
@@ -502,7 +503,7 @@ final class ReplayTest {
         assertThatThrownBy(() ->
                         Recording.read("totem {\n version: 2\n}\n more and more".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessage("this is not a recording of quorate");
+                .hasMessage("this is not a Quorate recording");
         assertThatThrownBy(() -> Recording.read("quorate recording 8\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
                 .hasMessageContaining("layout 8, and this program reads layouts 1 to 7");

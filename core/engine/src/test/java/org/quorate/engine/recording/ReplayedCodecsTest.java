@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.knet.compress.MessageCodec;
 
-/** Compression in the replay of a recording without payloads: what the recording says, and nothing else. */
+/** Tests that compression in the replay of a recording without payloads returns only the recorded results. */
 final class ReplayedCodecsTest {
     private static final int ZLIB = 1;
 
@@ -52,13 +52,13 @@ final class ReplayedCodecsTest {
     void aCallTooManyOrAnotherOneIsNoticed() throws IOException {
         codecs.expect(List.of(new Circumstance.Decompressed(new byte[] {7})));
         assertThat(codec.compress(new byte[10], 0, 10, target)).isEqualTo(-1);
-        assertThat(divergences.first()).isEqualTo("the node compresses 10 bytes, which it did not then");
+        assertThat(divergences.first()).isEqualTo("the node compresses 10 bytes, which the recorded node did not");
     }
 
     @Test
     void aResultTooLongForItsPlaceIsNoticed() {
         codecs.expect(List.of(new Circumstance.Decompressed(new byte[5])));
         assertThatIOException().isThrownBy(() -> codec.decompress(new byte[3], 0, 3, target));
-        assertThat(divergences.first()).contains("longer than any");
+        assertThat(divergences.first()).contains("exceeds the maximum size");
     }
 }
