@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-runtime</artifactId>
   <name>Quorate runtime</name>
-  <description>What runs a node on a machine: the loop, the sockets, the state directory, the sessions of local clients.</description>
+  <description>Runs a node on a machine: the event loop, the sockets, the state directory and the sessions of local clients.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>

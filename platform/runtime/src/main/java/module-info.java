@@ -1,4 +1,6 @@
-/** What runs a node on a machine. */
+/**
+ * Runs a node on a real machine: the event loop, the sockets, the state directory and the sessions of local clients.
+ */
 module org.quorate.runtime {
     requires transitive org.quorate.config;
     requires transitive org.quorate.engine;

@@ -54,8 +54,8 @@ public final class ApiClient {
     /**
      * The limits of one request. Timeouts are rounded up to at least 1 ms.
      *
-     * @param read the longest silence of the server, during the handshake and afterwards
-     * @param bodyBytes a longer response is cut off
+     * @param read the longest time without data from the server, during the handshake and afterwards
+     * @param bodyBytes the size at which a response is truncated
      */
     public record Limits(Duration connect, Duration read, int bodyBytes) {}
 
@@ -65,7 +65,7 @@ public final class ApiClient {
     private final int port;
     private final SSLContext tls;
 
-    /** Tests choose the port. */
+    /** Creates a client. Only tests pass a port other than the standard one. */
     ApiClient(int port, @Nullable String fingerprint) {
         this.port = port;
         try {
@@ -169,7 +169,7 @@ public final class ApiClient {
         try {
             server = new URI("https", null, NameResolver.numeric(host), port, null, null, null);
         } catch (URISyntaxException e) {
-            throw (IOException) new UnknownHostException("'" + host + "' is no address").initCause(e);
+            throw (IOException) new UnknownHostException("'" + host + "' is not a valid address").initCause(e);
         }
         HttpsURLConnection connection = (HttpsURLConnection)
                 URI.create(server + PREFIX + target).toURL().openConnection(Proxy.NO_PROXY);
@@ -181,12 +181,16 @@ public final class ApiClient {
         return connection;
     }
 
-    /** The JDK takes 0 for "no timeout". */
+    /** Converts a timeout to at least 1 ms, because the JDK treats 0 as "no timeout". */
     private static int millis(Duration timeout) {
         return Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
     }
 
-    /** @param wanted the only fingerprint to accept, or {@code null} for any */
+    /**
+     * Accepts a server by its certificate's fingerprint.
+     *
+     * @param wanted the only fingerprint to accept, or {@code null} to accept any
+     */
     private record Pin(@Nullable String wanted) implements X509TrustManager {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {

@@ -7,18 +7,18 @@ import java.nio.file.Path;
 import org.quorate.base.wire.SurrogateEscape;
 
 /**
- * Names of this machine's files as the bytes they are. {@link Path} has them, too, but makes them of strings by the language of the
- * environment, and of no string one that is not text there. Only its URIs are exact.
+ * Converts between paths and the exact bytes of file names. {@link Path} keeps the bytes, too, but it converts strings
+ * according to the locale, and cannot create a name that is not valid text in that locale. Only its URIs are exact.
  */
 public final class ByteNames {
     private static final String HEX = "0123456789ABCDEF";
 
     private ByteNames() {}
 
-    /** A path with the bytes of {@code text}, as {@link SurrogateEscape} writes them. */
+    /** Returns the path whose bytes are those that {@link SurrogateEscape} encodes for {@code text}. */
     public static Path path(String text) {
         byte[] bytes = SurrogateEscape.encode(text);
-        // usual names, and relative ones as they were given
+        // ASCII names need no conversion, and relative ones stay relative.
         if (text.chars().allMatch(each -> each < 128)) {
             return Path.of(text);
         }
@@ -27,26 +27,26 @@ public final class ByteNames {
     }
 
     /**
-     * A file in a directory.
+     * Returns the path of a file in a directory.
      *
-     * @throws IOException if the name leads elsewhere, as one of a damaged data base may
+     * @throws IOException if the name points outside the directory, as a name from a damaged database may
      */
     public static Path in(Path directory, byte[] name) throws IOException {
         String text = SurrogateEscape.decode(name);
         if (text.isEmpty() || text.equals(".") || text.equals("..") || text.indexOf('/') >= 0) {
-            throw new IOException("the name '" + text + "' leads out of its directory: not copied");
+            throw new IOException("the name '" + text + "' points outside its directory, so the file was not copied");
         }
         return Path.of(URI.create("file://" + withoutEnd(directory.toAbsolutePath()) + "/" + escaped(name)));
     }
 
-    /** How a file is called from a directory above it. */
+    /** Returns the path of a file relative to one of its ancestor directories. */
     public static String relative(Path directory, Path file) {
         String above = withoutEnd(directory.toAbsolutePath());
         return SurrogateEscape.decode(
                 unescaped(withoutEnd(file.toAbsolutePath()).substring(above.length() + 1)));
     }
 
-    /** As in its URI, which ends with a slash if a directory is there. */
+    /** Returns the raw URI path without the trailing slash that it has if the path is an existing directory. */
     private static String withoutEnd(Path path) {
         String raw = path.toUri().getRawPath();
         return raw.endsWith("/") ? raw.substring(0, raw.length() - 1) : raw;

@@ -14,9 +14,9 @@ import org.quorate.config.host.SystemError;
 import org.quorate.posix.Errno;
 
 /**
- * This machine with a proposed {@code corosync.conf} that is not installed yet. What only the start of corosync would show, such as
- * directories and log files, counts as correct: it says nothing about the text, and a check must not create files. Each name is resolved
- * once in the life of an instance.
+ * This machine with a proposed {@code corosync.conf} that is not installed yet. Conditions that only a real start would
+ * test, such as directories and log files, are assumed to be correct: they say nothing about the text, and a check must
+ * not create files. Each name is resolved only once per instance.
  */
 public final class DryRunMachine extends LocalMachine {
     /** The length of the shortest key that is allowed. */
@@ -26,6 +26,8 @@ public final class DryRunMachine extends LocalMachine {
     private final byte[] content;
 
     /**
+     * Creates the view.
+     *
      * @param path the file that appears to have {@code content}
      * @param hostName the name of the node for which the text is checked
      */
@@ -45,7 +47,7 @@ public final class DryRunMachine extends LocalMachine {
         } catch (NoSuchFileException | InvalidPathException e) {
             return new FileRead.NotOpened(SystemErrors.NOT_FOUND);
         } catch (AccessDeniedException e) {
-            // Without privileges the key cannot be judged; the engine has them.
+            // The key cannot be checked without privileges. The daemon has them.
             return new FileRead.Content(new byte[KEY_BYTES]);
         } catch (IOException e) {
             return new FileRead.NotRead(new SystemError(Errno.EIO, String.valueOf(e.getMessage())));

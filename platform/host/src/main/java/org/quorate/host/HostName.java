@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.net.NameResolver;
 
-/** The name of this machine as the kernel has it now. Only {@link #addressOf} queries the name service. */
+/** Reads the current host name from the kernel. Only {@link #addressOf} queries the name service. */
 public final class HostName {
     private static final Path FILE = Path.of("/proc/sys/kernel/hostname");
 
@@ -42,7 +42,10 @@ public final class HostName {
         return dot < 0 ? name : name.substring(0, dot);
     }
 
-    /** Resolves a name to the address by which other machines reach its owner; empty if it has none but loopback addresses. */
+    /**
+     * Resolves a name to the address at which other machines can reach that host. The result is empty if it only has
+     * loopback addresses.
+     */
     public static Optional<IpAddress> addressOf(String name) {
         return firstReachable(NameResolver.resolve(name));
     }

@@ -28,21 +28,24 @@ import org.quorate.config.host.SystemError;
 import org.quorate.posix.net.NameResolver;
 import org.quorate.posix.process.Accounts;
 
-/** This machine as the configuration sees it. */
+/** Gives the configuration reader access to the real machine: its files, names, addresses and accounts. */
 public sealed class LocalMachine implements HostEnvironment permits DryRunMachine {
     private final @Nullable String stateDirectory;
 
     private final @Nullable String localName;
 
     /**
-     * Addresses of names since a file was read last. A reading asks for the same name several times: it has to get one answer, and a name
-     * service that is silent has to hold it up once. The next reading asks anew.
+     * The names that have been resolved since a file was last read. Reading a configuration resolves the same name
+     * several times. It must get the same answer each time, and an unresponsive name service must only delay it once.
+     * The next read resolves the names again.
      */
     private final Map<String, List<IpAddress>> resolved = new HashMap<>();
 
     /**
-     * @param stateDirectory used whatever the configuration says, or {@code null}
-     * @param localName given out as the host name, or {@code null} for the real one
+     * Creates the view.
+     *
+     * @param stateDirectory the state directory that overrides the configuration, or {@code null}
+     * @param localName the name to report as the host name, or {@code null} for the real one
      */
     public LocalMachine(@Nullable String stateDirectory, @Nullable String localName) {
         this.stateDirectory = stateDirectory;
@@ -129,7 +132,7 @@ public sealed class LocalMachine implements HostEnvironment permits DryRunMachin
                 }
             }
         } catch (SocketException e) {
-            // no interface can be listed: none is there to be found
+            // If the interfaces cannot be listed, the machine is treated as having none.
         }
         return addresses;
     }

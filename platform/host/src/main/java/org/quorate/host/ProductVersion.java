@@ -26,7 +26,7 @@ public final class ProductVersion {
                         .orElse("unknown");
     }
 
-    /** Returns the version behind the product's name, as {@code quorate version} prints it. */
+    /** Returns the product name followed by the version, as {@code quorate version} prints it. */
     public static String withName() {
         return "Quorate " + current();
     }

@@ -8,7 +8,7 @@ public final class StandardPaths {
     /** The configuration that the cluster engine reads. */
     public static final Path COROSYNC_CONF = Path.of(DefaultPaths.COROSYNC_CONF);
 
-    /** The key of the ring, unless the configuration names another. */
+    /** The authentication key of the cluster, unless the configuration names another file. */
     public static final Path AUTHKEY = Path.of(DefaultPaths.AUTHKEY);
 
     /** The state directory of the cluster engine, unless the configuration names another. */

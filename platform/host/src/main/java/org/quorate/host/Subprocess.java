@@ -16,15 +16,15 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs one of the machine's programs to its end. */
+/** Runs an external program to completion and collects its output. */
 public final class Subprocess {
-    /** The most that a program may print to each of its standard output and its standard error. */
+    /** The maximum number of bytes that a program may write to standard output, and likewise to standard error. */
     public static final int MAX_OUTPUT_BYTES = 16 << 20;
 
-    /** More than systemd waits for a unit to stop and to start. */
+    /** The default timeout. It is longer than systemd waits for a unit to stop and start. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
 
-    /** How one ended. */
+    /** The exit status and output of a program. */
     public record Ending(int status, byte[] output, String errors) {}
 
     /** Reports that a program has not exited and closed its output within its timeout. */
@@ -32,7 +32,7 @@ public final class Subprocess {
         private final transient List<ProcessHandle> descendants;
 
         private TimedOut(List<String> words, Duration timeout, List<ProcessHandle> descendants) {
-            super("command '" + String.join(" ", words) + "' has not ended after "
+            super("command '" + String.join(" ", words) + "' did not finish within "
                     + (timeout.toMillisPart() == 0 ? timeout.toSeconds() + " s" : timeout.toMillis() + " ms"));
             this.descendants = descendants;
         }
@@ -65,7 +65,8 @@ public final class Subprocess {
         try {
             Future<byte[]> output = start(words, () -> readAll(process.getInputStream(), process));
             Future<byte[]> errors = start(words, () -> readAll(process.getErrorStream(), process));
-            // A program that does not read its input says why by its status, so a failed write is of no interest.
+            // A failed write is ignored, because a program that does not read its input explains why with its exit
+            // status.
             Future<Integer> _ = start(words, () -> {
                 try (OutputStream in = process.getOutputStream()) {
                     in.write(input);
@@ -84,11 +85,14 @@ public final class Subprocess {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } catch (ExecutionException e) {
-            throw new IOException("cannot read what " + words.getFirst() + " prints: " + e.getCause(), e);
+            throw new IOException("cannot read the output of " + words.getFirst() + ": " + e.getCause(), e);
         }
     }
 
-    /** Without the variables by which systemd would take the child for this service. */
+    /**
+     * Returns a process builder without the environment variables that would make systemd mistake the child for this
+     * service.
+     */
     public static ProcessBuilder builder(List<String> words) {
         ProcessBuilder builder = new ProcessBuilder(words).directory(new File("/"));
         builder.environment().keySet().removeIf(name -> name.equals("NOTIFY_SOCKET") || name.startsWith("WATCHDOG_"));

@@ -9,7 +9,7 @@ import org.quorate.config.host.SystemError;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
-/** The error numbers behind Java's file exceptions. */
+/** Maps Java's file exceptions to errno values. */
 final class SystemErrors {
     private static final int ENOTDIR = 20;
     private static final int EISDIR = 21;
@@ -19,7 +19,7 @@ final class SystemErrors {
     static final SystemError NOT_A_DIRECTORY = numbered(ENOTDIR);
     static final SystemError IS_A_DIRECTORY = numbered(EISDIR);
 
-    /** What errors are looked up among when Java only gives their text. */
+    /** The highest errno that is searched when Java only provides the error text. */
     private static final int LAST_ERRNO = 133;
 
     private SystemErrors() {}

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.IpAddress;
 
-/** Which address a node tells the others. */
+/** Tests which address a node advertises to the others. */
 class NodeAddressTest {
     private static Optional<String> reachable(String... addresses) {
         List<IpAddress> found = Arrays.stream(addresses)

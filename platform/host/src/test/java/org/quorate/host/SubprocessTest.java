@@ -34,7 +34,7 @@ class SubprocessTest {
     void aProgramThatOutlastsItsTimeoutIsKilled() {
         assertThatThrownBy(() -> Subprocess.run(shell("exec sleep 1000"), NO_INPUT, Duration.ofMillis(50)))
                 .isInstanceOf(Subprocess.TimedOut.class)
-                .hasMessage("command 'sh -c exec sleep 1000' has not ended after 50 ms");
+                .hasMessage("command 'sh -c exec sleep 1000' did not finish within 50 ms");
 
         ProcessHandle.current()
                 .children()

@@ -5,7 +5,10 @@ import org.quorate.base.IpAddress;
 import org.quorate.knet.SendError;
 import org.quorate.runtime.net.LinkEvents;
 
-/** Lets the sockets be made before the loop that hears of them. */
+/**
+ * Forwards link events to a receiver that is set later, so that the sockets can be created before the loop that handles
+ * their events.
+ */
 public final class LateLinkEvents implements LinkEvents {
     private @Nullable LinkEvents target;
 

@@ -1,11 +1,14 @@
 package org.quorate.runtime;
 
-/** Takes part in each turn of the loop, after the node has had its inputs. Runs on the node's thread. */
+/** A hook that runs on the node's thread in each iteration of the event loop, after the node has handled its inputs. */
 public interface LoopPart {
-    /** Tells others what the last inputs changed. What is sent here leaves with this turn. */
+    /** Acts on what the latest inputs have changed. Anything that it sends goes out in the same iteration. */
     void afterInputs(long nowNanos);
 
-    /** When {@link #afterInputs} wants to be called at the latest, in ns of the node's clock; {@link Long#MAX_VALUE} for never. */
+    /**
+     * Returns the latest time at which {@link #afterInputs} must be called, in ns on the node's clock, or
+     * {@link Long#MAX_VALUE} if there is none.
+     */
     default long nextDeadlineNanos() {
         return Long.MAX_VALUE;
     }

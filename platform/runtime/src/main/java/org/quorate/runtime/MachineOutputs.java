@@ -18,9 +18,12 @@ import org.quorate.runtime.host.StateDirectory;
 import org.quorate.runtime.net.LinkSockets;
 import org.quorate.services.framework.ServiceId;
 
-/** What a node does to the machine it runs on, whoever its clients are. Belongs to the node's thread. */
+/**
+ * Implements the outputs of a node that affect the host (network, disk and logs), independently of the kind of clients.
+ * It is confined to the node's thread.
+ */
 public abstract class MachineOutputs implements NodeOutputs {
-    /** Of a node whose ring sequence cannot be made durable (spec 50 §2.1). */
+    /** The exit status of a node that cannot store its ring sequence durably (spec 50 §2.1). */
     public static final int RING_ID_STATUS = 21;
 
     private final NodeLog log;
@@ -38,8 +41,10 @@ public abstract class MachineOutputs implements NodeOutputs {
     private String exitPlace = "";
 
     /**
-     * @param host where the configuration is read again on a reload
-     * @param cmap the node's
+     * Creates the outputs.
+     *
+     * @param host the host from which the configuration is read on a reload
+     * @param cmap the node's configuration map
      */
     protected MachineOutputs(
             NodeLog log,
@@ -58,7 +63,7 @@ public abstract class MachineOutputs implements NodeOutputs {
         this.running = running;
     }
 
-    /** Who is told of services; before the node starts. */
+    /** Sets the listener for service events. It must be called before the node starts. */
     public final void connect(ServiceWatcher watcher) {
         clients = watcher;
     }
@@ -166,12 +171,14 @@ public abstract class MachineOutputs implements NodeOutputs {
         exitPlace = where;
     }
 
-    /** Of the process, as the original's; 0 before the end and after an orderly one. */
+    /**
+     * Returns the exit status of the process, which matches corosync's. It is 0 before the exit and after a clean one.
+     */
     public final int exitStatus() {
         return exitStatus;
     }
 
-    /** Where a node that did not end orderly stopped; otherwise empty. */
+    /** Returns the location at which the node exited abnormally, or an empty string if it did not. */
     public final String exitPlace() {
         return exitPlace;
     }

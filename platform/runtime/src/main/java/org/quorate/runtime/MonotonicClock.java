@@ -1,6 +1,6 @@
 package org.quorate.runtime;
 
-/** The node's clock: ns since it was made, never negative. */
+/** The node's clock. It counts the nanoseconds since its creation and is never negative. */
 public final class MonotonicClock {
     private final long origin = System.nanoTime();
 

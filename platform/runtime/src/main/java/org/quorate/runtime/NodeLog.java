@@ -8,9 +8,9 @@ import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.Subsystem;
 import org.quorate.config.logging.LoggingConfiguration;
 
-/** Where the lines of a node go. */
+/** The destination of a node's log lines. */
 public interface NodeLog extends Log {
-    /** A line whose arguments are immutable. */
+    /** Logs a line. Its arguments must be immutable. */
     void log(LogEvent event);
 
     @Override
@@ -25,9 +25,9 @@ public interface NodeLog extends Log {
         }
     }
 
-    /** The section logging of the configuration that is now in effect. */
+    /** Applies the logging section of the configuration that is now in effect. */
     void apply(LoggingConfiguration configuration);
 
-    /** Files are to be closed and opened again (spec 30 §6.6). */
+    /** Closes and reopens the log files (spec 30 §6.6). */
     void reopen();
 }

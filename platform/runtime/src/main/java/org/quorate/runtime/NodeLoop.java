@@ -11,13 +11,16 @@ import org.quorate.runtime.net.LinkEvents;
 import org.quorate.runtime.net.LinkSockets;
 
 /**
- * The one thread that owns the node. Each turn waits for datagrams, requests or the next deadline, hands everything that is there
- * to the node, and then lets what the node produced leave in one go.
+ * The event loop of the single thread that owns the node. Each iteration waits for datagrams, requests or the next
+ * deadline, passes everything that is pending to the node, and then sends the node's output in one batch.
  */
 public final class NodeLoop implements LinkEvents {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** After the node is over, datagrams the kernel did not take at once get this long to leave. */
+    /**
+     * How long the loop keeps sending after the node has exited, if the kernel did not accept all datagrams
+     * immediately.
+     */
     private static final long LAST_FLUSH_NANOS = 200 * NANOS_PER_MS;
 
     private final Epoll epoll;
@@ -29,8 +32,10 @@ public final class NodeLoop implements LinkEvents {
     private final SchedulingWatch watch = new SchedulingWatch();
 
     /**
-     * @param readiness of all descriptors in the set but those of links
-     * @param parts in the order in which they come after the node's inputs
+     * Creates the loop.
+     *
+     * @param readiness handles all descriptors in the epoll set except those of the links
+     * @param parts the hooks, in the order in which they run after the node's inputs
      */
     public NodeLoop(
             Epoll epoll,
@@ -47,7 +52,7 @@ public final class NodeLoop implements LinkEvents {
         this.parts = parts.toArray(LoopPart[]::new);
     }
 
-    /** Runs the node until it is over. */
+    /** Runs the node until it exits. */
     public void run() throws PosixException {
         node.start(clock.nanos());
         sockets.flush();
@@ -74,7 +79,10 @@ public final class NodeLoop implements LinkEvents {
         sockets.flush();
     }
 
-    /** A deadline may be any number: one that is long past must not come out as one that is far away. */
+    /**
+     * Returns the time until a deadline. A deadline may be any number, and one far in the past must not overflow into
+     * the future.
+     */
     static long untilNanos(long deadlineNanos, long nowNanos) {
         return deadlineNanos <= nowNanos ? 0 : deadlineNanos - nowNanos;
     }
@@ -98,7 +106,7 @@ public final class NodeLoop implements LinkEvents {
             }
         }
         if (ofOthers) {
-            // the token first
+            // The token is forwarded before any client is served.
             sockets.flush();
             node.onTimers(clock.nanos());
             dispatchOthers(ready);

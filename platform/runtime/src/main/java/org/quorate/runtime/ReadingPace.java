@@ -7,32 +7,39 @@ import org.quorate.ipc.libqb.EventLimits;
 import org.quorate.ipc.libqb.LagObserver;
 
 /**
- * Keeps the ring from being faster than this node's clients read: the more events wait for them, the less of the ring's window the node
- * leaves to all members. So a client that reads is never so far behind that it must be disconnected, however fast others send. One that has read
- * nothing for {@link EventLimits#READING_NANOS} holds nobody up any more.
+ * Applies backpressure so that the ring is not faster than this node's clients can read. The more events are queued for
+ * them, the smaller the share of the ring's window that the node leaves to all members. A client that keeps reading
+ * therefore never falls so far behind that it must be disconnected, however fast others send. A client that has read
+ * nothing for {@link EventLimits#READING_NANOS} no longer slows anyone down.
  */
 public final class ReadingPace implements LoopPart, LagObserver {
     private static final long MEBIBYTE = 1024 * 1024;
 
-    /** From here on the window gets smaller for one client, and is closed: before it is held back itself, so that it can send. */
+    /**
+     * The backlogs of a single client at which the window starts to shrink and at which it is closed. Both are below
+     * the point at which the client itself is throttled, so that it can still send.
+     */
     private static final long ONE_FROM = MEBIBYTE;
 
     private static final long ONE_CLOSED = 4 * MEBIBYTE;
 
-    /** The same for all together. A rotation may bring each of them another 3 MiB. */
+    /** The same thresholds for all clients together. One rotation may add another 3 MiB for each client. */
     private static final long ALL_FROM = 16 * MEBIBYTE;
 
     private static final long ALL_CLOSED = 48 * MEBIBYTE;
 
-    /** Each change is an input of the node, and a tenth of the window a few packets. */
+    /**
+     * The granularity of the window, in percent. Each change is an input of the node, and a tenth of the window is only
+     * a few packets.
+     */
     private static final int STEP = 10;
 
     private static final long LOOK_AGAIN_NANOS = 1_000_000;
 
-    /** Some of the node's clients. */
+    /** A set of the node's clients. */
     @FunctionalInterface
     public interface Readers {
-        /** Tells of those that have events waiting; may leave out who has less than 1 MiB. */
+        /** Reports the clients that have queued events. It may omit clients with less than 1 MiB. */
         void tellLag(long nowNanos, LagObserver observer);
     }
 
@@ -43,13 +50,13 @@ public final class ReadingPace implements LoopPart, LagObserver {
     private int percent = 100;
     private long nextNanos = Long.MAX_VALUE;
 
-    /** Takes what {@link Node#openWindow} takes. */
+    /** Receives the arguments of {@link Node#openWindow}. */
     @FunctionalInterface
     interface WindowSetter {
         void openWindow(long nowNanos, int percent);
     }
 
-    /** For clients that are told by these. */
+    /** Creates a throttle that watches these sets of clients. */
     public ReadingPace(Node node, List<Readers> readers) {
         this(node::openWindow, readers);
     }
@@ -59,7 +66,7 @@ public final class ReadingPace implements LoopPart, LagObserver {
         this.readers = new ArrayList<>(readers);
     }
 
-    /** These, too; before the node runs. */
+    /** Adds another set of clients to watch. It must be called before the node runs. */
     public void follow(Readers more) {
         readers.add(more);
     }

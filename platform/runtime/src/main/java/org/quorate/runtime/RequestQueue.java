@@ -6,11 +6,14 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
 
-/** The bounded way into the node's thread for all others. */
+/** The bounded queue through which other threads pass tasks to the node's thread. */
 public final class RequestQueue implements AutoCloseable {
     private static final int MAX_WAITING = 1024;
 
-    /** Tasks per wake-up: the token and the datagrams behind it come first again after these. */
+    /**
+     * The maximum number of tasks per wake-up. After that, the token and the datagrams that follow it take priority
+     * again.
+     */
     private static final int MAX_RUN = 64;
 
     private final ArrayBlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
@@ -23,10 +26,10 @@ public final class RequestQueue implements AutoCloseable {
     }
 
     /**
-     * Has the node's thread run something, in order with what was submitted before; from any thread.
+     * Queues a task for the node's thread, which runs tasks in submission order. It may be called from any thread.
      *
      * @param task must be short and must not throw
-     * @return whether it was taken: {@code false} when too many wait or the node's thread has ended
+     * @return whether the task was accepted; {@code false} if the queue is full or the node's thread has ended
      */
     public boolean submit(Runnable task) {
         synchronized (this) {
@@ -38,7 +41,7 @@ public final class RequestQueue implements AutoCloseable {
         return true;
     }
 
-    /** Whether nothing is taken any more. */
+    /** Returns whether the queue no longer accepts tasks. */
     public synchronized boolean isClosed() {
         return closed;
     }
@@ -58,8 +61,8 @@ public final class RequestQueue implements AutoCloseable {
     }
 
     /**
-     * After {@link #close}, on the node's thread: runs what was taken and never run, for tasks whose submitters wait for them. They find a node
-     * that is over.
+     * Runs the tasks that were accepted but never run, because their submitters may be waiting for them. It must be
+     * called on the node's thread after {@link #close}. The tasks see a node that has exited.
      */
     public void runRest() {
         for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
@@ -67,7 +70,7 @@ public final class RequestQueue implements AutoCloseable {
         }
     }
 
-    /** When the loop has ended: nothing is taken any more. */
+    /** Stops accepting tasks. It is called when the loop has ended. */
     @Override
     public void close() {
         synchronized (this) {

@@ -5,8 +5,9 @@ import static org.quorate.config.key.TotemKeys.TOKEN_MS;
 import org.quorate.engine.Node;
 
 /**
- * Notices that this thread did not run for a time in which it should have (spec 50 §22.7): between two looks a third of the token
- * timeout apart lie more than four fifths of it.
+ * Detects that this thread was not scheduled when it should have been (spec 50 §22.7). It checks at intervals of a
+ * third of the token timeout, and reports a stall if more than four fifths of the timeout have passed since the last
+ * check.
  */
 final class SchedulingWatch {
     private static final long NANOS_PER_MS = 1_000_000;
@@ -30,7 +31,7 @@ final class SchedulingWatch {
         }
         long tokenNanos = node.configuration().totem().get(TOKEN_MS) * NANOS_PER_MS;
         long gap = nowNanos - lastRunNanos;
-        // a reload may have shortened the timeout by which this look was planned
+        // A reload may have shortened the timeout since this check was scheduled.
         long threshold = Math.max(tokenNanos, plannedTokenNanos) / 5 * 4;
         if (gap > threshold) {
             node.onSchedulingGap(nowNanos, System.currentTimeMillis(), gap, threshold);

@@ -2,14 +2,17 @@ package org.quorate.runtime;
 
 import org.quorate.services.framework.ServiceId;
 
-/** Lets clients come to the services of a node while they are there. All calls come inside an input of the node. */
+/**
+ * Is notified when services are loaded and unloaded, so that it can admit clients while they are available. All calls
+ * happen during an input of the node.
+ */
 public interface ServiceWatcher {
-    /** Its clients may come once {@link #onReady} was called. */
+    /** Signals that a service is loaded. Its clients may connect once {@link #onReady} has been called. */
     void onServiceLoaded(ServiceId service);
 
     /** Disconnects the service's clients. */
     void onServiceUnloading(ServiceId service);
 
-    /** A synchronisation is complete. */
+    /** Signals that a synchronization is complete. */
     void onReady();
 }

@@ -1,4 +1,4 @@
-/** The one thread that owns a node, and what is done to the machine it runs on. */
+/** The event loop of the thread that owns a node, and the node's effects on its host. */
 @NullMarked
 package org.quorate.runtime;
 

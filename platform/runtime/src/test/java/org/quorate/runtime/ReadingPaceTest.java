@@ -40,7 +40,10 @@ class ReadingPaceTest {
         assertThat(windowWith()).isEqualTo(100);
     }
 
-    /** Before it would be held back itself: who is slowed by others still has its say. */
+    /**
+     * The window closes before the client itself is throttled, so that a client that others have slowed down can still
+     * send.
+     */
     @Test
     void itIsClosedBeforeTheClientIsHeldBack() {
         assertThat(windowWith(reading(EventLimits.GENEROUS.holdBackBytes() / 2)))

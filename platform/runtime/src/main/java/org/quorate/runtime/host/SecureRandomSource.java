@@ -4,7 +4,10 @@ import java.security.SecureRandom;
 import org.quorate.base.RandomSource;
 import org.quorate.base.wire.Endian;
 
-/** The operating system's randomness, fetched some kilobytes at a time because every encrypted packet needs a fresh salt. */
+/**
+ * Provides random numbers from the operating system. It fetches several kilobytes at a time, because every encrypted
+ * packet needs a fresh salt.
+ */
 public final class SecureRandomSource implements RandomSource {
     private static final int STOCK_BYTES = 8192;
 

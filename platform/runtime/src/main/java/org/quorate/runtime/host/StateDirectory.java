@@ -7,7 +7,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.engine.StoredState;
 import org.quorate.posix.file.DurableFile;
 
-/** What this node must remember over a crash, in corosync's own files (spec 50 §1). */
+/** Stores the state that this node must keep across a crash, in the same files that corosync uses (spec 50 §1). */
 public final class StateDirectory {
     private static final int RING_ID_BYTES = 8;
     private static final int BARRIER_BYTES = 4;
@@ -17,8 +17,10 @@ public final class StateDirectory {
     private final Path tracking;
 
     /**
-     * @param directory exists
-     * @param nodeId unsigned
+     * Opens the state of one node.
+     *
+     * @param directory an existing directory
+     * @param nodeId the unsigned node id
      */
     public StateDirectory(Path directory, int nodeId) {
         this.directory = directory;
@@ -34,7 +36,10 @@ public final class StateDirectory {
         return ringId;
     }
 
-    /** The stored ring sequence; a missing file or one of another size counts as 0 and is created (spec 20 §6). */
+    /**
+     * Returns the stored ring sequence. A file that is missing or has the wrong size counts as 0 and is recreated (spec
+     * 20 §6).
+     */
     public long loadRingSequence() throws IOException {
         if (Files.exists(ringId)) {
             byte[] content = Files.readAllBytes(ringId);
@@ -46,19 +51,19 @@ public final class StateDirectory {
         return 0;
     }
 
-    /** All that is stored. */
+    /** Loads all stored state. */
     public StoredState load() throws IOException {
         return new StoredState(loadRingSequence(), loadExpectedVotesTracking());
     }
 
-    /** Returns when the sequence is on the disk. */
+    /** Stores the ring sequence, and returns once it is on disk. */
     public void storeRingSequence(long sequence) throws IOException {
         byte[] content = new byte[RING_ID_BYTES];
         Endian.LITTLE.putLong(content, 0, sequence);
         DurableFile.rewrite(ringId, content, "rw-------");
     }
 
-    /** The stored barrier, 0 without a valid file (spec 30 §4.9). */
+    /** Returns the stored barrier, or 0 if there is no valid file (spec 30 §4.9). */
     public int loadExpectedVotesTracking() throws IOException {
         if (!Files.exists(tracking)) {
             return 0;
@@ -67,7 +72,7 @@ public final class StateDirectory {
         return content.length == BARRIER_BYTES ? Endian.LITTLE.getInt(content, 0) : 0;
     }
 
-    /** Returns when the barrier is on the disk. */
+    /** Stores the barrier, and returns once it is on disk. */
     public void storeExpectedVotesTracking(int barrier) throws IOException {
         byte[] content = new byte[BARRIER_BYTES];
         Endian.LITTLE.putInt(content, 0, barrier);

@@ -1,4 +1,4 @@
-/** The machine the daemon runs on: what configuration reading asks of it, and what must survive on its disk. */
+/** The host's resources for a node: the state that must survive on disk, and the random source. */
 @NullMarked
 package org.quorate.runtime.host;
 

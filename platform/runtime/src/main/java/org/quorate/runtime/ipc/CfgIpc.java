@@ -19,7 +19,7 @@ import org.quorate.services.cfg.CfgListener;
 import org.quorate.services.cfg.CfgService;
 import org.quorate.services.framework.ServiceId;
 
-/** A client of libcfg (spec 40 §14). */
+/** The session of one libcfg client (spec 40 §14). */
 final class CfgIpc extends ClientSession implements CfgListener {
     private static final int AGREES = 1;
 
@@ -82,9 +82,9 @@ final class CfgIpc extends ClientSession implements CfgListener {
                                 addresses.stream().map(IpAddress::toBytes).toList()));
     }
 
-    // ---- the state of links
+    // ---- Link status
 
-    /** One entry for each link of this node, in it one character for each node. */
+    /** Returns one entry for each link of this node. Each entry has one character for each node. */
     private CfgMessages.RingStatusResponse ringStatus() {
         ClusterConfiguration configuration = access().node().configuration();
         List<HostStatus> hosts = access().node().hosts();
@@ -150,7 +150,10 @@ final class CfgIpc extends ClientSession implements CfgListener {
         reply(host == null ? NodeStatusResponse.failure(StatusCode.FAILED_OPERATION.number()) : of(host, knet));
     }
 
-    /** Without knet the original tells the other end alone, and in the place of this one; tools print what is there. */
+    /**
+     * Builds the status of a node. Without knet, corosync reports only the remote address, and puts it in the field of
+     * the local one. Tools print that field.
+     */
     private static NodeStatusResponse of(HostStatus host, boolean knet) {
         List<NodeStatusResponse.LinkState> links = new ArrayList<>();
         for (LinkStatus link : host.links()) {

@@ -31,9 +31,12 @@ import org.quorate.runtime.ReadingPace;
 import org.quorate.runtime.ServiceWatcher;
 import org.quorate.services.framework.ServiceId;
 
-/** The listening sockets of all services with clients, from the time a service is loaded until it is unloaded. */
+/**
+ * Manages the listening sockets of all services that have clients, from the time a service is loaded until it is
+ * unloaded.
+ */
 public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPace.Readers, AutoCloseable {
-    /** For events that wait for clients of all services, beyond what their rings hold. */
+    /** The memory for queued events of the clients of all services, in addition to what their ring buffers hold. */
     private static final long EVENT_MEMORY_BYTES = 128L * 1024 * 1024;
 
     private final Readiness readiness;
@@ -48,10 +51,12 @@ public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPac
     private boolean ready;
 
     /**
-     * @param clock ns, the node's
-     * @param ipcType {@code system.qb_ipc_type}
-     * @param directory where clients find this node, and nowhere else: no program of the machine meets it by the names that all
-     *     libraries know; {@code null} for where the machine's libqb looks
+     * Creates the servers.
+     *
+     * @param clock the node's clock, in ns
+     * @param ipcType the value of {@code system.qb_ipc_type}
+     * @param directory the only directory in which clients can find this node, so that no program reaches it under the
+     *     standard libqb names; {@code null} for the place where the machine's libqb looks
      */
     public ClientServers(
             Readiness readiness, Node node, LongSupplier clock, Log log, String ipcType, @Nullable String directory) {
@@ -68,9 +73,9 @@ public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPac
         return kind;
     }
 
-    // ---- from the node
+    // ---- Calls from the node
 
-    /** Begins to listen. Clients are told to try again until {@link #onReady}. */
+    /** Starts listening. Clients get "try again" until {@link #onReady}. */
     @Override
     public void onServiceLoaded(ServiceId service) {
         if (service.clientFunctions() == 0 || servers.containsKey(service)) {
@@ -112,9 +117,9 @@ public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPac
         ready = true;
     }
 
-    // ---- from the loop
+    // ---- Calls from the loop
 
-    /** Adapts the rate to the ring, and lets events go. */
+    /** Adapts the request rate to the ring, and flushes queued events. */
     @Override
     public void afterInputs(long nowNanos) {
         access.watch().poll(nowNanos, connectionChanges);
@@ -124,7 +129,7 @@ public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPac
         }
     }
 
-    /** Only groups bring what others send. */
+    /** Reports the backlog of cpg clients. Only they receive messages that other nodes send. */
     @Override
     public void tellLag(long nowNanos, LagObserver observer) {
         IpcServer groups = eventMemory.usedBytes() == 0 ? null : servers.get(ServiceId.CPG);
@@ -133,7 +138,7 @@ public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPac
         }
     }
 
-    /** Grows by each client that connects, and by each that goes. */
+    /** Returns a counter that increases whenever a client connects or disconnects. */
     private long connectionChanges() {
         long changes = 0;
         for (IpcServer server : servers.values()) {
@@ -157,7 +162,7 @@ public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPac
         servers.clear();
     }
 
-    /** One service as its server sees it. */
+    /** Connects one service to its IPC server. */
     private final class Endpoint implements IpcService {
         private final ServiceId service;
 
@@ -196,7 +201,10 @@ public final class ClientServers implements ServiceWatcher, LoopPart, ReadingPac
             return !service.needsFlowControl(requestId);
         }
 
-        /** Messages of groups have no answer, or one that a library takes for the loss of the rest. */
+        /**
+         * Group messages are never rejected, because they have no response, or the library would treat the response as
+         * the loss of the remaining fragments.
+         */
         @Override
         public boolean isRefusedInTheEnd(int requestId) {
             return switch (service) {

@@ -11,9 +11,12 @@ import org.quorate.ipc.message.PlainResponse;
 import org.quorate.services.Services;
 import org.quorate.services.framework.ServiceId;
 
-/** One client of one service: asks whether a request may run, and runs it as an input of the node (spec 40 §6.4). */
+/**
+ * The session of one client with one service. It checks whether a request is permitted, and runs it as an input of the
+ * node (spec 40 §6.4).
+ */
 abstract class ClientSession implements IpcSession {
-    /** Of the answer to a request that is not handed to its service. */
+    /** The response id for a request that is not passed to its service. */
     private static final int REFUSED_ID = 0;
 
     private static final byte[] NOTHING = {};
@@ -23,7 +26,7 @@ abstract class ClientSession implements IpcSession {
     private final LocalClient client;
     private final Runnable handling = this::handleRequest;
 
-    // the request being handled; fields, so that one costs no allocation
+    // These fields hold the request that is being handled, so that a request needs no allocation.
     private int id;
     private byte[] buffer = NOTHING;
     private int offset;
@@ -58,8 +61,8 @@ abstract class ClientSession implements IpcSession {
     }
 
     /**
-     * Takes a request that may run, and gives it to the node as an input. Overridden where the session answers a request itself, or has to
-     * turn it into another one that the node can take.
+     * Passes a permitted request to the node as an input. A subclass overrides it if the session answers a request
+     * itself, or must convert it into one that the node can handle.
      */
     void take(int requestId, byte[] requestBuffer, int requestOffset, int requestLength) {
         input(requestId, requestBuffer, requestOffset, requestLength);
@@ -80,7 +83,10 @@ abstract class ClientSession implements IpcSession {
         buffer = NOTHING;
     }
 
-    /** A copy of a request as it may be kept in a recording, of the same length; {@code null} if it may be kept as it is. */
+    /**
+     * Returns a copy of a request of the same length with its secrets removed, for a recording. Returns {@code null} if
+     * the request can be recorded as it is.
+     */
     byte @Nullable [] withoutSecrets(int requestId, byte[] request, int start, int bytes) {
         return null;
     }
@@ -89,7 +95,7 @@ abstract class ClientSession implements IpcSession {
         handle(id, buffer, offset, length);
     }
 
-    /** A request that may not run, or that does not hold together. */
+    /** Rejects a request that is not permitted or is malformed. */
     void refuse(int requestId, StatusCode status) {
         reply(REFUSED_ID, status);
     }
@@ -102,7 +108,7 @@ abstract class ClientSession implements IpcSession {
     /** Handles a request inside an input of the node. */
     abstract void handle(int requestId, byte[] request, int start, int bytes);
 
-    /** The client is gone; inside an input of the node. */
+    /** Cleans up after the client has disconnected. It is called inside an input of the node. */
     abstract void disconnected();
 
     void reply(int responseId, StatusCode status) {
@@ -115,7 +121,7 @@ abstract class ClientSession implements IpcSession {
         connection.reply(bytes, bytes.length);
     }
 
-    /** For answers that come later. */
+    /** Returns a callback that sends a deferred response. */
     Consumer<StatusCode> replier(int responseId) {
         return status -> reply(responseId, status);
     }
@@ -125,19 +131,22 @@ abstract class ClientSession implements IpcSession {
         event(bytes, bytes.length, NOTHING, 0, 0);
     }
 
-    /** An event of two parts. */
+    /** Sends an event that is passed in two parts. */
     void event(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength) {
         access.node().recorder().clientOutput(head, headLength, body, bodyOffset, bodyLength);
         connection.event(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    /** For what no replay can know: statistics of connections, keys, and files of clients. */
+    /**
+     * Sends a response that is left out of the recording, because a replay cannot reproduce it: connection statistics,
+     * keys and clients' files.
+     */
     void replyUnrecorded(Message response) {
         byte[] bytes = response.encode();
         connection.reply(bytes, bytes.length);
     }
 
-    /** As {@link #replyUnrecorded}. */
+    /** Sends an event that is left out of the recording, like {@link #replyUnrecorded}. */
     void eventUnrecorded(Message event) {
         byte[] bytes = event.encode();
         connection.event(bytes, bytes.length, NOTHING, 0, 0);

@@ -5,7 +5,7 @@ import org.quorate.engine.LocalClient;
 import org.quorate.ipc.libqb.ClientConnection;
 import org.quorate.services.framework.ServiceId;
 
-/** Makes the session of a client, which belongs to the service it connected to. */
+/** Creates the right kind of session for the service to which a client has connected. */
 final class ClientSessions {
     private ClientSessions() {}
 
@@ -15,7 +15,7 @@ final class ClientSessions {
         return opening.session();
     }
 
-    /** A session registers with its service when it is made: that is an input of the node. */
+    /** Creates a session as an input of the node, because a new session registers with its service. */
     private static final class Opening implements Runnable {
         private final NodeAccess access;
         private final ServiceId service;
@@ -42,7 +42,8 @@ final class ClientSessions {
 
         ClientSession session() {
             if (session == null) {
-                throw new IllegalStateException("the session of a client of " + service.shortName() + " was not made");
+                throw new IllegalStateException(
+                        "the session of a client of " + service.shortName() + " was not created");
             }
             return session;
         }

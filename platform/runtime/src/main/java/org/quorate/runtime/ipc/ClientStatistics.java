@@ -13,24 +13,24 @@ import org.quorate.ipc.libqb.IpcCounters;
 import org.quorate.ipc.libqb.IpcServer;
 import org.quorate.services.framework.ServiceId;
 
-/** The keys of the statistics map that tell about clients (spec 50 §11), as they are now. */
+/** Provides the current values of the stats map keys that describe clients (spec 50 §11). */
 final class ClientStatistics {
     private static final String CLIENTS = "stats.ipcs.";
     private static final String GLOBAL = CLIENTS + "global.";
 
     private final Map<ServiceId, IpcServer> servers;
 
-    /** Read once: a process is often gone before the end of its connection is told. */
+    /** The cached process names. A process has often exited before the end of its connection is reported. */
     private final Map<IpcConnection, String> processNames = new WeakHashMap<>();
 
     ClientStatistics(Map<ServiceId, IpcServer> servers) {
         this.servers = servers;
     }
 
-    /** Adds the keys that begin with the prefix to those of the node. */
+    /** Adds the client keys that start with the prefix to the node's keys. */
     SortedMap<String, CmapValue> addTo(SortedMap<String, CmapValue> ofNode, String prefix) {
         if (!prefix.startsWith(CLIENTS) && !CLIENTS.startsWith(prefix)) {
-            return ofNode; // the names of all clients' processes need not be read for a key of a link
+            return ofNode; // A query for other keys need not read the process names of all clients.
         }
         TreeMap<String, CmapValue> all = new TreeMap<>();
         long active = 0;
@@ -49,7 +49,7 @@ final class ClientStatistics {
     }
 
     private void add(Map<String, CmapValue> all, ServiceId service, IpcConnection connection) {
-        // the original has an address in memory here; what counts is that no two connections share it
+        // corosync uses a memory address here. All that matters is that it is unique for each connection.
         String prefix = CLIENTS + "service" + service.number() + '.'
                 + Integer.toUnsignedString(connection.peer().pid()) + ".0x" + Long.toHexString(connection.number())
                 + '.';
@@ -72,7 +72,10 @@ final class ClientStatistics {
         all.put(prefix + "recv_retries", CmapValue.u64(0));
     }
 
-    /** At most 15 characters, as the kernel keeps it; empty if the process is gone or hidden. */
+    /**
+     * Returns the process name as the kernel stores it, at most 15 characters, or an empty string if the process has
+     * exited or is hidden.
+     */
     private static String processName(int pid) {
         try {
             return Files.readString(Path.of("/proc", Integer.toUnsignedString(pid), "comm"))

@@ -14,7 +14,10 @@ import org.quorate.ipc.message.CmapMessages;
 import org.quorate.ipc.message.Message;
 import org.quorate.services.framework.ServiceId;
 
-/** A client of libcmap (spec 40 §11): of the configuration map, or of the statistics once it has chosen them. */
+/**
+ * The session of one libcmap client (spec 40 §11). It accesses the configuration map, or the stats map once the client
+ * has selected that.
+ */
 final class CmapIpc extends ClientSession {
     private static final int MAX_ITERATIONS = 256;
     private static final int MAX_TRACKINGS = 4096;
@@ -29,7 +32,7 @@ final class CmapIpc extends ClientSession {
 
     private static final int KEYS_COME_AND_GO = CmapMessages.TrackAdd.ADDS | CmapMessages.TrackAdd.DELETES;
 
-    /** Its value stays out of recordings. */
+    /** The key whose value is kept out of recordings. */
     private static final String SECRET = "totem.key";
 
     private final Handles<Iterator<Map.Entry<String, CmapValue>>> iterations = new Handles<>(MAX_ITERATIONS);
@@ -51,7 +54,7 @@ final class CmapIpc extends ClientSession {
                         new CmapMessages.Set(set.key(), set.type(), new byte[set.value().length]).encode(), length);
     }
 
-    /** What a replay cannot know stays out of the sum over the node's outputs. */
+    /** Sends a response. If a replay cannot reproduce it, it is left out of the checksum of the node's outputs. */
     private void reply(String key, Message response) {
         if (statistics || key.equals(SECRET)) {
             replyUnrecorded(response);
@@ -92,7 +95,7 @@ final class CmapIpc extends ClientSession {
         return value == null ? StatusCode.INVALID_PARAM : services().cmap().set(request.key(), value);
     }
 
-    /** {@code null} if the bytes are no value of the type. */
+    /** Returns the value, or {@code null} if the bytes are not a valid value of the type. */
     private static @Nullable CmapValue value(int typeNumber, byte[] bytes) {
         if (typeNumber < CmapType.I8.number() || typeNumber > CmapType.BINARY.number()) {
             return null;
@@ -104,7 +107,7 @@ final class CmapIpc extends ClientSession {
         return type.bytes() != 0 && type.bytes() != bytes.length ? null : CmapValue.ofBytes(type, bytes);
     }
 
-    /** Sent with or without a NUL, kept with one; nothing may follow it. */
+    /** Converts a string, which is sent with or without a NUL and stored with one. Nothing may follow the NUL. */
     private static @Nullable CmapValue string(byte[] bytes) {
         int end = 0;
         while (end < bytes.length && bytes[end] != 0) {
@@ -240,7 +243,7 @@ final class CmapIpc extends ClientSession {
     }
 
     private Runnable trackConfiguration(CmapMessages.TrackAdd request) {
-        // No key means every key only as a prefix; alone it matches none, as with the original.
+        // As in corosync, an empty key matches all keys as a prefix, but none as an exact key.
         Cmap.Tracking tracking = services().cmap().track(request.key(), isPrefix(request), (event, key, now, old) -> {
             int bit = bit(event);
             if ((request.trackType() & bit) != 0) {
@@ -250,7 +253,7 @@ final class CmapIpc extends ClientSession {
         return tracking::stop;
     }
 
-    /** The value is told as the new one and as the old one. */
+    /** Tracks the stats map. Notifications carry the same value as both the new and the old one. */
     private Runnable trackStatistics(CmapMessages.TrackAdd request) {
         StatisticsWatch.Listener listener = (key, event, value) -> {
             int bit = bit(event);

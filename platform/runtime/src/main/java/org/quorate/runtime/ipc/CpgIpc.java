@@ -19,7 +19,7 @@ import org.quorate.services.cpg.CpgService;
 import org.quorate.services.cpg.GroupName;
 import org.quorate.services.framework.ServiceId;
 
-/** A client of libcpg (spec 40 §15). */
+/** The session of one libcpg client (spec 40 §15). */
 final class CpgIpc extends ClientSession implements CpgListener {
     private static final int MAX_ITERATIONS = 256;
 
@@ -27,12 +27,12 @@ final class CpgIpc extends ClientSession implements CpgListener {
     private final CpgConnection client;
     private final Handles<CpgIteration> iterations = new Handles<>(MAX_ITERATIONS);
     private final ZeroCopyBuffers buffers;
-    /** What became of the last multicast, for those that are answered. */
+    /** The result of the last multicast, for the kinds of request that get a response. */
     private StatusCode multicastStatus = StatusCode.OK;
 
     private boolean hasLoggedRefusal;
 
-    // What precedes the payload of an event; the group's name in it stays the same.
+    // These fields cache the header that precedes the payload of an event. The group name in it does not change.
     private @Nullable GroupName headGroup;
     private byte[] head = {};
     private byte[] fragmentHead = {};
@@ -44,7 +44,10 @@ final class CpgIpc extends ClientSession implements CpgListener {
         this.buffers = new ZeroCopyBuffers(connection.peer().uid());
     }
 
-    /** Files of the client are not the node's: what it multicasts from one reaches the node as if it had come with the request. */
+    /**
+     * Handles zero-copy requests outside the node, which does not see the client's files. A message that is multicast
+     * from such a file reaches the node as an ordinary request.
+     */
     @Override
     void take(int id, byte[] buffer, int offset, int length) {
         switch (id) {
@@ -71,7 +74,7 @@ final class CpgIpc extends ClientSession implements CpgListener {
         }
     }
 
-    /** What is wrong with a request is said by who handles it. */
+    /** Returns whether the client may join the group. A malformed request passes, and is rejected by its handler. */
     private boolean mayJoin(CpgMessages.@Nullable Join request) {
         byte[] group = request == null ? null : request.group();
         if (group == null || FileSystemGroups.mayJoin(connection().peer(), group)) {
@@ -81,7 +84,8 @@ final class CpgIpc extends ClientSession implements CpgListener {
                 .log(
                         Subsystem.MAIN,
                         Level.WARNING,
-                        "Denied the groups of the cluster file system to process %d of user %s: they are for root and the user of this daemon",
+                        "Denied process %d of user %s access to the groups of the cluster file system: "
+                                + "only root and the user of this daemon may join them",
                         connection().peer().pid(),
                         Integer.toUnsignedString(connection().peer().uid()));
         return false;
@@ -115,7 +119,7 @@ final class CpgIpc extends ClientSession implements CpgListener {
         }
     }
 
-    /** Once a client: the library ignores most of these answers, and asks again. */
+    /** Logs a rejection, but only once per client, because the library ignores most of these responses and retries. */
     private StatusCode noted(ZeroCopyBuffers.Refusal refusal) {
         if (!hasLoggedRefusal) {
             hasLoggedRefusal = true;
@@ -123,7 +127,7 @@ final class CpgIpc extends ClientSession implements CpgListener {
                     .log(
                             Subsystem.MAIN,
                             Level.WARNING,
-                            "Refusing zero copy to the client of cpg with process id %d: %s",
+                            "Rejected a zero-copy request from the cpg client with process id %d: %s",
                             connection().peer().pid(),
                             refusal.reason());
         }
@@ -148,12 +152,12 @@ final class CpgIpc extends ClientSession implements CpgListener {
             return permission;
         }
         input(CpgMessages.MULTICAST, multicast, 0, multicast.length);
-        // its answers tell it when to wait
+        // The responses tell this client when to wait, so it needs no flow control.
         connection().holdByFlowControl(false);
         return multicastStatus;
     }
 
-    /** A multicast has no answer: the message is lost, as with the original. */
+    /** A multicast has no response, so a rejected message is lost, as in corosync. */
     @Override
     void refuse(int id, StatusCode status) {
         if (id != CpgMessages.MULTICAST) {
@@ -189,7 +193,7 @@ final class CpgIpc extends ClientSession implements CpgListener {
             case CpgMessages.ITERATION_FINALIZE ->
                 onIterationFinalize(CpgMessages.HandleRequest.decode(buffer, offset, length));
             case CpgMessages.FINALIZE -> reply(CpgMessages.FINALIZE_RESPONSE, cpg.finalizeConnection(client));
-            default -> throw new IllegalArgumentException("the gate lets no function " + id + " of cpg pass");
+            default -> throw new IllegalArgumentException("the request gate should have rejected cpg function " + id);
         }
     }
 
@@ -228,7 +232,10 @@ final class CpgIpc extends ClientSession implements CpgListener {
         reply(CpgMessages.PARTIAL_RESPONSE, status);
     }
 
-    /** A message that has begun is let through as long as possible: its sender reads nothing before it is complete. */
+    /**
+     * Returns whether the client must read events before it may send. A message that has been started is allowed for as
+     * long as possible, because its sender reads nothing until it is complete.
+     */
     private boolean mustReadFirst(int fragmentType) {
         boolean must = fragmentType == CpgData.PartialMulticast.FIRST
                 ? connection().isBehind()
@@ -314,7 +321,7 @@ final class CpgIpc extends ClientSession implements CpgListener {
         event(fragmentHead, CpgData.PartialDeliver.PAYLOAD, buffer, offset, length);
     }
 
-    // the same object every time, and if not, only work is lost
+    // The group is normally the same object every time. If it is not, the headers are merely rebuilt.
     @SuppressWarnings("ReferenceEquality")
     private void prepareHeads(GroupName group) {
         if (headGroup != group) {

@@ -8,8 +8,9 @@ import org.quorate.posix.local.PeerCredentials;
 import org.quorate.posix.process.Accounts;
 
 /**
- * The groups by which the cluster file system changes its tree (spec 60 §4.1): whoever is in them can change every file on every node. So
- * they are for those who may write the files: root, and the user whose daemon this is. corosync lets everybody in who may connect.
+ * Restricts access to the groups through which the cluster file system replicates its changes (spec 60 §4.1). A member
+ * of these groups can change every file on every node. They are therefore limited to those who may write the files:
+ * root, and the user who runs this daemon. corosync admits every client that may connect.
  */
 final class FileSystemGroups {
     private static final int ROOT = 0;
@@ -19,12 +20,12 @@ final class FileSystemGroups {
     private FileSystemGroups() {}
 
     /**
-     * Whether a client may join the group.
+     * Returns whether a client may join the group.
      *
-     * @param group a name without what pads it; the original's file system counts a NUL behind it
+     * @param group the name without padding; pmxcfs includes a trailing NUL in it
      */
     static boolean mayJoin(PeerCredentials client, byte[] group) {
-        // a client without a socket is the application that the node is in, or one of a replay
+        // A client without a socket is either the application that embeds the node, or a replayed client.
         return client.equals(PeerCredentials.NOBODY)
                 || client.uid() == ROOT
                 || client.uid() == Accounts.effectiveUser()

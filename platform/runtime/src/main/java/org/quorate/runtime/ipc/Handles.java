@@ -4,9 +4,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a client has open, by numbers it hands back: bounded, and never the same number twice. */
+/**
+ * A bounded table of the objects that a client has open, indexed by the handles that it passes back. A handle is never
+ * reused.
+ */
 final class Handles<T> {
-    /** No number is below this: a zeroed handle is never valid. */
+    /** The lowest handle. It is not 0, so that a zeroed handle is never valid. */
     private static final long FIRST = 1L << 32;
 
     private final Map<Long, T> open = new HashMap<>();

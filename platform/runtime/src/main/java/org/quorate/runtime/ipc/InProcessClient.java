@@ -11,8 +11,8 @@ import org.quorate.posix.local.PeerCredentials;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * A client of one service in the node's own process, as its session sees it: requests and answers are handed over as they are, and how
- * events wait is the subclass's. What is not said to be for any thread belongs to the node's.
+ * The connection of a client in the node's own process to one service. Requests and responses are passed directly, and
+ * the subclass decides how events are queued. Methods must be called on the node's thread unless stated otherwise.
  */
 public abstract class InProcessClient implements ClientConnection {
     private static final int ID_OFFSET = 0;
@@ -27,7 +27,7 @@ public abstract class InProcessClient implements ClientConnection {
         this.number = number;
     }
 
-    /** A request whose caller waits, and where its answer goes. */
+    /** A request whose caller is waiting, together with the buffer for its response. */
     public static final class Call {
         private final byte[] request;
         private final int length;
@@ -35,7 +35,11 @@ public abstract class InProcessClient implements ClientConnection {
         private final Runnable onResult;
         private volatile int result;
 
-        /** @param onResult run when there is one, by the node's thread */
+        /**
+         * Creates a call.
+         *
+         * @param onResult is run on the node's thread when the result is available
+         */
         public Call(byte[] request, int length, byte[] response, Runnable onResult) {
             this.request = request;
             this.length = length;
@@ -43,7 +47,10 @@ public abstract class InProcessClient implements ClientConnection {
             this.onResult = onResult;
         }
 
-        /** Length of the answer or a negated error number; 0 while there is none. From any thread. */
+        /**
+         * Returns the length of the response, a negated errno, or 0 while there is no result. It may be called from any
+         * thread.
+         */
         public int result() {
             return result;
         }
@@ -57,7 +64,7 @@ public abstract class InProcessClient implements ClientConnection {
             end(bytes);
         }
 
-        /** Without an answer, because the node is gone. */
+        /** Ends the call without a response, because the node has exited. */
         public void abandon() {
             end(-Errno.ENOTCONN);
         }
@@ -68,7 +75,7 @@ public abstract class InProcessClient implements ClientConnection {
         }
     }
 
-    /** From any thread. */
+    /** Returns the service. It may be called from any thread. */
     public final ServiceId service() {
         return service;
     }
@@ -88,22 +95,22 @@ public abstract class InProcessClient implements ClientConnection {
         return PeerCredentials.NOBODY;
     }
 
-    /** Its session is there: requests may be handed over. */
+    /** Attaches the session, after which requests may be submitted. */
     public final void start(IpcSession opened) {
         session = opened;
     }
 
-    /** Whether there is a session. */
+    /** Returns whether there is a session. */
     protected final boolean isOpen() {
         return session != null;
     }
 
-    /** Hands a multicast to the session, which there must be. */
+    /** Passes a multicast to the session, which must exist. */
     protected final void take(byte[] message) {
         handOver(message, message.length);
     }
 
-    /** Hands a request with an answer to the session, which there must be. */
+    /** Passes a request that has a response to the session, which must exist. */
     protected final void take(Call call) {
         calling = call;
         handOver(call.request, call.length);
@@ -134,16 +141,16 @@ public abstract class InProcessClient implements ClientConnection {
         add(event);
     }
 
-    /** An event that waits for the client from now on. */
+    /** Queues an event for the client. */
     protected abstract void add(byte[] event);
 
-    /** What waits for the client. */
+    /** Returns the number of bytes that are queued for the client. */
     protected abstract long unreadBytes();
 
-    /** How far it may be behind. */
+    /** Returns the limits on the client's backlog. */
     protected abstract EventLimits limits();
 
-    /** From any thread. */
+    /** Returns whether the client has fallen behind. It may be called from any thread. */
     @Override
     public final boolean isBehind() {
         return unreadBytes() >= limits().holdBackBytes();
@@ -155,9 +162,9 @@ public abstract class InProcessClient implements ClientConnection {
     }
 
     /**
-     * Its session ends, and a call that it has not answered.
+     * Ends the session and any unanswered call.
      *
-     * @param tellNode whether the node lives to hear of it
+     * @param tellNode whether the node is still running and must be notified
      */
     protected final void endSession(boolean tellNode) {
         IpcSession open = session;

@@ -9,17 +9,24 @@ import org.quorate.ipc.libqb.IpcSession;
 import org.quorate.ipc.libqb.RequestRate;
 import org.quorate.services.framework.ServiceId;
 
-/** Sessions of clients that are in the node's own process: the same as those of corosync's libraries, over no socket. */
+/**
+ * Creates sessions for clients in the node's own process. They are the same sessions that corosync's libraries get, but
+ * without a socket.
+ */
 public final class InProcessSessions {
     private final NodeAccess access;
 
-    /** @param clock the node's, in ns */
+    /**
+     * Creates the factory.
+     *
+     * @param clock the node's clock, in ns
+     */
     public InProcessSessions(Node node, LongSupplier clock, Log log) {
         this.access = new NodeAccess(node, clock, log, new ClientStatistics(Map.of()));
     }
 
     /**
-     * The service with clients that a socket is named after.
+     * Returns the service whose client socket has this name.
      *
      * @throws IllegalArgumentException if there is none
      */
@@ -32,36 +39,38 @@ public final class InProcessSessions {
         throw new IllegalArgumentException("no service has a socket '" + socket + "'");
     }
 
-    /** Whether the service has clients now. */
+    /** Returns whether the service is loaded and accepts clients. */
     public boolean isLoaded(ServiceId service) {
         return service.clientFunctions() > 0 && access.services().isLoaded(service);
     }
 
-    /** Opens a session, as an input of the node; ends by {@link IpcSession#onDisconnect}. */
+    /** Opens a session, as an input of the node. {@link IpcSession#onDisconnect} ends it. */
     public IpcSession open(ServiceId service, ClientConnection connection) {
         return ClientSessions.open(access, service, connection);
     }
 
-    /** How fast requests to a service are to be taken now. */
+    /** Returns the rate at which requests to a service may currently be accepted. */
     public RequestRate rate(ServiceId service) {
         return access.rate(service);
     }
 
-    /** For sessions that end while a service is being unloaded, which happens inside an input of the node. */
+    /**
+     * Runs an action that ends sessions while a service is being unloaded, which happens inside an input of the node.
+     */
     public void insideInput(Runnable action) {
         access.insideInput(action);
     }
 
     /**
-     * Tells those who track statistics what has changed; between inputs.
+     * Notifies the trackers of statistics of any changes. It must be called between inputs.
      *
-     * @param connectionChanges grows by each client that comes or goes
+     * @param connectionChanges a counter that increases whenever a client connects or disconnects
      */
     public void tellStatistics(long nowNanos, LongSupplier connectionChanges) {
         access.watch().poll(nowNanos, connectionChanges);
     }
 
-    /** When {@link #tellStatistics} wants to be called, in ns; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #tellStatistics} must be called next, in ns, or {@link Long#MAX_VALUE} if it need not be. */
     public long nextStatisticsNanos() {
         return access.watch().nextDeadlineNanos();
     }

@@ -11,8 +11,8 @@ import org.quorate.services.Services;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * What a client's session needs of the node. A request is one input of the node; only while a service is being unloaded sessions
- * end inside an input.
+ * Gives client sessions access to the node. Each request is one input of the node. Sessions only end inside another
+ * input while a service is being unloaded.
  */
 final class NodeAccess {
     private final Node node;
@@ -37,7 +37,10 @@ final class NodeAccess {
         return node.services();
     }
 
-    /** How fast requests are to be taken (spec 40 §6.2); all services work without quorum, so quorum plays no part. */
+    /**
+     * Returns the rate at which requests may be accepted (spec 40 §6.2). It does not depend on quorum, because all
+     * services work without it.
+     */
     RequestRate rate(ServiceId service) {
         if (service != ServiceId.VOTEQUORUM && services().gate().isInSync()) {
             return RequestRate.OFF_MULTICAST;
@@ -50,12 +53,12 @@ final class NodeAccess {
         };
     }
 
-    /** The statistics map of this moment: keys that begin with the prefix. */
+    /** Returns the current values of the stats map keys that start with the prefix. */
     SortedMap<String, CmapValue> statistics(String prefix) {
         return clients.addTo(node.stats(prefix), prefix);
     }
 
-    /** Who tracks that map. */
+    /** Returns the trackers of the stats map. */
     StatisticsWatch watch() {
         return watch;
     }
@@ -64,17 +67,17 @@ final class NodeAccess {
         return log;
     }
 
-    /** A session is made, as an input of the node. */
+    /** Creates a session, as an input of the node. */
     void open(LocalClient client, int bufferBytes, Runnable connect) {
         node.clientOpened(clock.getAsLong(), client, bufferBytes, connect);
     }
 
-    /** A request is handled, as an input of the node. */
+    /** Handles a request, as an input of the node. */
     void request(LocalClient client, int id, byte[] buffer, int offset, int length, Runnable handling) {
         node.clientRequest(clock.getAsLong(), client, id, buffer, offset, length, handling);
     }
 
-    /** A session ends, as an input of the node or as part of the one that is being handled. */
+    /** Ends a session, either as an input of the node or as part of the current input. */
     void disconnect(LocalClient client, Runnable disconnected) {
         if (insideInput) {
             node.recorder().clientClosedInside(client);
@@ -84,7 +87,7 @@ final class NodeAccess {
         }
     }
 
-    /** The node calls from inside an input, and what is done calls {@link #disconnect}. */
+    /** Runs an action that calls {@link #disconnect} while the node is already handling an input. */
     void insideInput(Runnable action) {
         insideInput = true;
         try {

@@ -9,7 +9,7 @@ import org.quorate.services.quorum.QuorumConnection;
 import org.quorate.services.quorum.QuorumListener;
 import org.quorate.services.quorum.QuorumService;
 
-/** A client of libquorum (spec 40 §12). */
+/** The session of one libquorum client (spec 40 §12). */
 final class QuorumIpc extends ClientSession implements QuorumListener {
     private final QuorumService quorum;
     private final QuorumConnection client;

@@ -12,12 +12,19 @@ import org.quorate.engine.recording.ClientReplay;
 import org.quorate.ipc.libqb.ClientConnection;
 import org.quorate.posix.local.PeerCredentials;
 
-/** The clients of corosync's libraries in a replay: the daemon's own sessions, with nobody at the other end. */
+/**
+ * Stands in for the clients of corosync's libraries during a replay. It uses the daemon's real sessions, with no client
+ * at the other end.
+ */
 public final class ReplayedClients implements ClientReplay {
     private final NodeAccess access;
     private final Map<LocalClient, ClientSession> sessions = new HashMap<>();
 
-    /** @param clock the node's, in ns */
+    /**
+     * Creates the stand-in.
+     *
+     * @param clock the node's clock, in ns
+     */
     public ReplayedClients(Node node, LongSupplier clock) {
         access = new NodeAccess(node, clock, Log.NONE, new ClientStatistics(Map.of()));
     }
@@ -64,27 +71,27 @@ public final class ReplayedClients implements ClientReplay {
 
         @Override
         public boolean isBehind() {
-            return false; // what it was is in the recording
+            return false; // The original value is in the recording.
         }
 
         @Override
         public boolean isOverwhelmed() {
-            return false; // what it was is in the recording
+            return false; // The original value is in the recording.
         }
 
         @Override
         public void holdByFlowControl(boolean hold) {
-            // there is nobody to hold
+            // There is no client to throttle.
         }
 
         @Override
         public void reply(byte[] message, int length) {
-            // summed up where it was made
+            // The session has already added the response to the checksum.
         }
 
         @Override
         public void event(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength) {
-            // summed up where it was made
+            // The session has already added the event to the checksum.
         }
     }
 }

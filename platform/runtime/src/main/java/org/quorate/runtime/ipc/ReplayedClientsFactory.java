@@ -10,7 +10,7 @@ import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.MessageHeader;
 import org.quorate.services.framework.ServiceId;
 
-/** Makes {@link ReplayedClients}, and knows where in their requests an application's message is. */
+/** Creates {@link ReplayedClients}, and locates the application payload in their requests. */
 public final class ReplayedClientsFactory implements ClientReplay.Factory {
     @Override
     public ClientReplay create(Node node, LongSupplier clock) {
@@ -34,7 +34,8 @@ public final class ReplayedClientsFactory implements ClientReplay.Factory {
                     CpgMessages.ITERATION_NEXT,
                     CpgMessages.ITERATION_FINALIZE,
                     CpgMessages.FINALIZE -> length;
-            // what nobody knows; zero copy is recorded as the multicast it stands for
+            // Unknown requests are zeroed after the header. A zero-copy request is recorded as the multicast that it
+            // stands for.
             default -> MessageHeader.REQUEST_BYTES;
         };
         if (begin >= length) {
@@ -45,7 +46,10 @@ public final class ReplayedClientsFactory implements ClientReplay.Factory {
         return new NodeInput.ClientRequest(request.client(), request.id(), message);
     }
 
-    /** What is too short for its fields is a message in none of them. */
+    /**
+     * Returns where the payload starts. If a request is too short for its fields, everything after the header counts as
+     * payload.
+     */
     private static int behind(int fields, int length) {
         return length < fields ? MessageHeader.REQUEST_BYTES : fields;
     }

@@ -12,15 +12,15 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * Tracking of the statistics map (spec 50 §12), whose values are made when they are asked for: they are compared with those of before
- * every 1.5 s, and the keys also when a client connected or is gone. A single key is tracked for its value, a prefix for the keys that
- * come and go. Nothing of it is in a recording.
+ * Implements tracking of the stats map (spec 50 §12). Its values are computed on demand, so they are polled and
+ * compared every 1.5 s. The set of keys is also compared whenever a client connects or disconnects. Tracking a single
+ * key reports changes of its value, and tracking a prefix reports added and deleted keys. None of this is recorded.
  */
 final class StatisticsWatch {
     private static final long PERIOD_NANOS = 1_500_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** The order in which the keys of a connection are told of. */
+    /** The order in which the keys of a connection are reported. */
     private static final List<String> OF_A_CONNECTION = List.of(
             "queueing",
             "queued",
@@ -36,11 +36,11 @@ final class StatisticsWatch {
             "flow_control",
             "flow_control_count");
 
-    private static final Comparator<String> TOLD_ORDER = Comparator.comparing(StatisticsWatch::group)
+    private static final Comparator<String> REPORT_ORDER = Comparator.comparing(StatisticsWatch::group)
             .thenComparingInt(key -> OF_A_CONNECTION.indexOf(word(key)))
             .thenComparing(Comparator.naturalOrder());
 
-    /** Hears of a change: the value is the one of now, or the last one of a key that is gone. */
+    /** Is notified of a change, with the current value, or with the last value of a deleted key. */
     interface Listener {
         void onChange(String key, Cmap.Event event, CmapValue value);
     }
@@ -50,17 +50,21 @@ final class StatisticsWatch {
     private long connectionChanges;
     private long nextPollNanos = NEVER;
 
-    /** @param statistics the keys with a prefix and their values of this moment */
+    /**
+     * Creates the tracker registry.
+     *
+     * @param statistics returns the keys with a prefix and their current values
+     */
     StatisticsWatch(Function<String, SortedMap<String, CmapValue>> statistics) {
         this.statistics = statistics;
     }
 
-    /** Tracks the value of one key, until what it returns is run. */
+    /** Tracks the value of one key until the returned action is run. */
     Runnable value(String key, Listener listener) {
         return add(new Watched(key, false, listener));
     }
 
-    /** Tracks which keys there are that begin so, until what it returns is run. */
+    /** Tracks the set of keys with a prefix until the returned action is run. */
     Runnable keys(String prefix, Listener listener) {
         return add(new Watched(prefix, true, listener));
     }
@@ -72,9 +76,10 @@ final class StatisticsWatch {
     }
 
     /**
-     * Compares what is due. The end of each turn of the loop: costs nothing while nobody tracks anything.
+     * Runs the comparisons that are due. It is called at the end of each loop iteration, and costs nothing while there
+     * are no trackers.
      *
-     * @param changes how often a client connected or went so far
+     * @param changes the number of client connections and disconnections so far
      */
     void poll(long nowNanos, LongSupplier changes) {
         if (watched.isEmpty()) {
@@ -98,7 +103,7 @@ final class StatisticsWatch {
         }
     }
 
-    /** When {@link #poll} wants to be called at the latest. */
+    /** Returns the latest time at which {@link #poll} must be called. */
     long nextDeadlineNanos() {
         return watched.isEmpty() ? NEVER : nextPollNanos;
     }
@@ -140,15 +145,15 @@ final class StatisticsWatch {
             SortedMap<String, CmapValue> before = known;
             known = read();
             if (isPrefix) {
-                tell(before, known, Cmap.Event.DELETED);
-                tell(known, before, Cmap.Event.ADDED);
+                report(before, known, Cmap.Event.DELETED);
+                report(known, before, Cmap.Event.ADDED);
             } else if (before.containsKey(key) && known.containsKey(key) && !known.equals(before)) {
                 listener.onChange(key, Cmap.Event.MODIFIED, known.get(key));
             }
         }
 
-        private void tell(SortedMap<String, CmapValue> all, SortedMap<String, CmapValue> others, Cmap.Event event) {
-            SortedMap<String, CmapValue> inOrder = new TreeMap<>(TOLD_ORDER);
+        private void report(SortedMap<String, CmapValue> all, SortedMap<String, CmapValue> others, Cmap.Event event) {
+            SortedMap<String, CmapValue> inOrder = new TreeMap<>(REPORT_ORDER);
             inOrder.putAll(all);
             inOrder.keySet().removeAll(others.keySet());
             inOrder.forEach((one, value) -> listener.onChange(one, event, value));

@@ -12,7 +12,7 @@ import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.services.votequorum.VotequorumListener;
 import org.quorate.services.votequorum.VotequorumService;
 
-/** A client of libvotequorum (spec 40 §13). */
+/** The session of one libvotequorum client (spec 40 §13). */
 final class VotequorumIpc extends ClientSession implements VotequorumListener {
     private final VotequorumService votequorum;
 

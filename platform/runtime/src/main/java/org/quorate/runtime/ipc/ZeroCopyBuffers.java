@@ -9,24 +9,26 @@ import org.quorate.posix.file.FileCalls;
 import org.quorate.posix.file.ForeignFile;
 
 /**
- * The files in which a client of libcpg lays out messages to be multicast (spec 40 §15.6). The client makes one, names it, and hands back
- * the number it finds in it; when it has been freed, or the client is gone, nothing of it is left.
+ * Manages the files in which a libcpg client prepares zero-copy multicasts (spec 40 §15.6). The client creates a file,
+ * sends its name, and then refers to it by the number that the daemon writes into it. Nothing remains of a buffer once
+ * it is freed or the client disconnects.
  *
- * <p>The original opens, cuts to a length and maps with the daemon's rights whatever file it is told to, and follows whatever address
- * it is handed. Here a name has to be one the library makes, the file the client's own and known by no other name, and nothing is
- * mapped: a message is copied once, and the client may do to its file what it likes.
+ * <p>corosync opens, truncates and maps any file that a client names, with the daemon's privileges, and follows any
+ * address that it is given. Quorate requires that the name is one that the library generates, and that the file belongs
+ * to the client and has no other links. It maps nothing: each message is copied once, so it does not matter what the
+ * client does to its file.
  */
 final class ZeroCopyBuffers implements AutoCloseable {
-    /** Each holds a descriptor. */
+    /** The maximum number of buffers of a client. Each one holds a descriptor. */
     static final int MAX_BUFFERS = 16;
 
     static final long MAX_BYTES = 32L << 20;
 
-    /** The library's own limit. */
+    /** The maximum size of a message, which is the library's own limit. */
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
     /**
-     * What precedes the message in a file, as the library lays it out:
+     * The offsets of the fields that precede the message in a file, as the library lays them out:
      *
      * <pre>
      *  0  i32  length of the file, for the library alone
@@ -39,20 +41,24 @@ final class ZeroCopyBuffers implements AutoCloseable {
     private static final int REQUEST = 16;
     private static final int HEAD_BYTES = REQUEST + CpgData.Multicast.PAYLOAD;
 
-    /** As mkstemp makes them in the two directories that the library tries. */
+    /** Matches the names that mkstemp generates in the directories that the library tries. */
     private static final Pattern PATH = Pattern.compile("(/dev/shm|/var/run|/run)/corosync_zerocopy-[A-Za-z0-9]{6}");
 
     private final int uid;
     private final Handles<Buffer> buffers = new Handles<>(MAX_BUFFERS);
 
-    /** @param uid of the client, who has to be the owner of its files */
+    /**
+     * Creates the buffer table of one client.
+     *
+     * @param uid the client's user id, which must own its files
+     */
     ZeroCopyBuffers(int uid) {
         this.uid = uid;
     }
 
     private record Buffer(ForeignFile file, long bytes) {}
 
-    /** What is asked for is not done. */
+    /** Thrown if a request is rejected. */
     static final class Refusal extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -74,10 +80,10 @@ final class ZeroCopyBuffers implements AutoCloseable {
         }
     }
 
-    /** Takes a file, removes its name and writes the buffer's number into it. */
+    /** Opens a client's file, unlinks it and writes the buffer's number into it. */
     void allocate(String path, long bytes) throws Refusal {
         if (!PATH.matcher(path).matches()) {
-            throw new Refusal(StatusCode.ACCESS, "'" + path + "' is no name that libcpg gives to a file for zero copy");
+            throw new Refusal(StatusCode.ACCESS, "'" + path + "' is not the name of a libcpg zero-copy file");
         }
         try {
             ForeignFile file = ForeignFile.open(path);
@@ -98,7 +104,7 @@ final class ZeroCopyBuffers implements AutoCloseable {
     private void take(ForeignFile file, String path, long bytes) throws Refusal, PosixException {
         ForeignFile.Status status = file.status();
         if (!status.isRegular() || status.links() != 1) {
-            throw new Refusal(StatusCode.ACCESS, path + " is not a regular file with this name only");
+            throw new Refusal(StatusCode.ACCESS, path + " is not a regular file with a single link");
         }
         if (status.uid() != uid) {
             throw new Refusal(
@@ -106,18 +112,19 @@ final class ZeroCopyBuffers implements AutoCloseable {
                     path + " belongs to user " + Integer.toUnsignedString(status.uid()) + ", the client is user "
                             + Integer.toUnsignedString(uid));
         }
-        // it is the client's own, and who has asked does not use its name any more, whatever the answer
+        // The file belongs to the client, which no longer uses its name whatever the response is.
         int ignored = FileCalls.unlink(path);
         if (bytes < HEAD_BYTES || bytes > status.bytes()) {
             throw new Refusal(
                     StatusCode.INVALID_PARAM,
-                    path + " has " + status.bytes() + " bytes, " + bytes + " are asked for; at least " + HEAD_BYTES
+                    path + " has " + status.bytes() + " bytes, " + bytes + " were requested; at least " + HEAD_BYTES
                             + " are needed");
         }
         if (buffers.isFull() || bytes > MAX_BYTES - occupied()) {
             throw new Refusal(
                     StatusCode.NO_RESOURCES,
-                    "a client may have " + MAX_BUFFERS + " buffers for zero copy, and " + MAX_BYTES + " bytes in them");
+                    "a client may have at most " + MAX_BUFFERS + " zero-copy buffers, with " + MAX_BYTES
+                            + " bytes in total");
         }
         long number = buffers.add(new Buffer(file, bytes));
         byte[] text = new byte[Long.BYTES];
@@ -138,13 +145,13 @@ final class ZeroCopyBuffers implements AutoCloseable {
         return bytes;
     }
 
-    /** The multicast request that a buffer holds, with its message. */
+    /** Returns the multicast request in a buffer, including its message. */
     byte[] multicast(long number) throws Refusal {
         Buffer buffer = buffer(number);
         try {
             byte[] head = new byte[CpgData.Multicast.PAYLOAD];
             boolean isThere = buffer.file.read(REQUEST, head, 0, head.length);
-            // read once: what the client writes there meanwhile changes nothing any more
+            // The header is read only once, so later writes by the client have no effect.
             int payload =
                     CpgData.Multicast.payloadLength(head, 0, (int) Math.min(Integer.MAX_VALUE, buffer.bytes - REQUEST));
             if (!isThere || payload < 0) {
@@ -156,7 +163,7 @@ final class ZeroCopyBuffers implements AutoCloseable {
             }
             byte[] request = CpgData.Multicast.encode(CpgData.Multicast.guarantee(head, 0), payload);
             if (!buffer.file.read(HEAD_BYTES, request, CpgData.Multicast.PAYLOAD, payload)) {
-                throw new Refusal(StatusCode.INVALID_PARAM, "its buffer was cut short");
+                throw new Refusal(StatusCode.INVALID_PARAM, "its buffer was truncated");
             }
             return request;
         } catch (PosixException e) {
@@ -174,7 +181,7 @@ final class ZeroCopyBuffers implements AutoCloseable {
 
     private static Refusal unknown(long number) {
         return new Refusal(
-                StatusCode.BAD_HANDLE, "it has no buffer for zero copy with number " + Long.toUnsignedString(number));
+                StatusCode.BAD_HANDLE, "it has no zero-copy buffer with number " + Long.toUnsignedString(number));
     }
 
     void free(long number) throws Refusal {

@@ -5,11 +5,14 @@ import org.quorate.base.IpAddress;
 import org.quorate.knet.SendError;
 
 /**
- * Errors of the sockets on their way to the node. They wait here because they are found while datagrams are being sent, and the
- * node must not be given an input then.
+ * Queues socket errors for the node. They are found while datagrams are being sent, when the node must not be given an
+ * input.
  */
 final class LinkErrors {
-    /** Answers of peers: more than one wake-up can find for a few dozen; a flood adds nothing to what the first ones say. */
+    /**
+     * The limit for ICMP errors from peers. It is more than one wake-up can find for a few dozen peers, and a flood
+     * adds no information.
+     */
     private static final int MAX_WAITING = 256;
 
     private sealed interface Found {
@@ -35,13 +38,14 @@ final class LinkErrors {
     private final ArrayDeque<Found> waiting = new ArrayDeque<>();
 
     /**
-     * Each attempt to send a datagram leaves its own trace in the error queue, and the call itself fails without a size. Told
-     * twice, the second would be taken for the refusal of the smaller probe that answered the first, so one refusal is told
-     * once, with the size if it is known and the number of messages that were lost. There are no more different ones than links,
-     * hosts and kinds, so all of them find room.
+     * Queues a send error, and merges duplicates. Each failed send leaves an entry in the kernel's error queue, and the
+     * call itself also fails, but without a size. If both were reported, the node would take the second for a failure
+     * of the smaller probe that it sent in response to the first. Each failure is therefore reported once, with the
+     * size if it is known and with the number of lost messages. The number of distinct errors is bounded by links,
+     * hosts and kinds, so none is dropped.
      *
-     * @param kernelMtu 0 if unknown
-     * @param lost messages; 0 for a trace in the error queue
+     * @param kernelMtu the MTU that the kernel reported, or 0 if unknown
+     * @param lost the number of lost messages; 0 for an entry of the error queue
      */
     void sendFailed(int link, int hostId, SendError kind, int kernelMtu, int lost) {
         for (Found found : waiting) {
@@ -63,7 +67,7 @@ final class LinkErrors {
         }
     }
 
-    /** Hands over what waits now; what that causes waits for the next time. */
+    /** Delivers the errors that are currently queued. Any errors that this causes wait for the next call. */
     boolean deliver(LinkEvents events) {
         int count = waiting.size();
         for (int i = 0; i < count; i++) {

@@ -3,20 +3,20 @@ package org.quorate.runtime.net;
 import org.quorate.base.IpAddress;
 import org.quorate.knet.SendError;
 
-/** What the sockets tell the node's loop. */
+/** Receives the events of the link sockets on behalf of the node's loop. */
 public interface LinkEvents {
-    /** A datagram; the bytes are the receiver's to change until it returns. */
+    /** Handles a received datagram. The receiver may modify the bytes until it returns. */
     void onDatagram(int link, IpAddress source, int port, byte[] buffer, int offset, int length);
 
     /**
-     * A datagram could not be sent.
+     * Handles a datagram that could not be sent.
      *
-     * @param hostId {@link org.quorate.knet.DatagramSender#GROUP} if it was for all
-     * @param kernelMtu largest IP packet in bytes, 0 if not told
-     * @param lost messages that did not leave, 0 if the kernel only told more about an earlier one
+     * @param hostId the destination, or {@link org.quorate.knet.DatagramSender#GROUP} if the datagram was for all nodes
+     * @param kernelMtu the largest IP packet in bytes, or 0 if unknown
+     * @param lost the number of messages that were not sent; 0 if the kernel only added details about an earlier error
      */
     void onSendError(int link, int hostId, SendError kind, int kernelMtu, int lost);
 
-    /** ICMP said that the peer is not there. */
+    /** Handles an ICMP error that means that the peer is unreachable. */
     void onPeerError(int link, IpAddress destination, IpAddress offender, String text);
 }

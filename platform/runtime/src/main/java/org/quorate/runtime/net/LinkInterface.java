@@ -6,10 +6,11 @@ import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.Interfaces;
 
 /**
- * The interface a link uses: the one that has this node's address. A link-local address means something only together with it, in
- * the configuration it stands without, and the members' are on the same network.
+ * The network interface of a link, which is the one that has this node's address. Link-local addresses are only
+ * meaningful together with an interface, but the configuration lists them without one. The other members' addresses are
+ * on the same network.
  *
- * @param index the kernel's number, 0 if no interface has the address
+ * @param index the kernel's interface index, or 0 if no interface has the address
  */
 record LinkInterface(int index) {
     static LinkInterface of(IpAddress local) throws PosixException {
@@ -21,12 +22,14 @@ record LinkInterface(int index) {
         return new LinkInterface(0);
     }
 
-    /** The address with what the kernel needs to use it. */
+    /** Returns the address with this interface as its scope, if it needs one. */
     IpAddress scoped(IpAddress address) {
         return needsScope(address) ? address.withScope(index) : address;
     }
 
-    /** Link-local addresses, and groups that do not reach beyond the link (RFC 4291). */
+    /**
+     * Returns whether the address is link-local, or a multicast group that does not reach beyond the link (RFC 4291).
+     */
     static boolean needsScope(IpAddress address) {
         if (!address.isV6()) {
             return false;

@@ -15,20 +15,32 @@ import org.quorate.posix.net.UdpReceiveBatch;
 import org.quorate.posix.net.UdpSendBatch;
 import org.quorate.posix.net.UdpSocket;
 
-/** The sockets of a link on one port with what waits to leave over them. A link has another for each port it had before. */
+/**
+ * The sockets of a link on one port, with their send queue. A link has another instance for each earlier port that is
+ * still in use.
+ */
 final class LinkSocket implements AutoCloseable {
-    /** A full token visit to a dozen hosts; the pages are touched only when used. */
+    /**
+     * The size of the send queue: enough for a full token visit to a dozen hosts. Its pages are only touched when they
+     * are used.
+     */
     private static final int SEND_BYTES = 8 * 1024 * 1024;
 
     private static final int SEND_MESSAGES = 2048;
 
-    /** Receive calls per wake-up and link: a flood on one link must not starve timers and the other links. */
+    /**
+     * The maximum number of receive calls per wake-up and link. A flood on one link must not starve timers and the
+     * other links.
+     */
     private static final int MAX_RECEIVES = 8;
 
-    /** Errors read per wake-up, for the same reason. */
+    /** The maximum number of errors that are read per wake-up, for the same reason. */
     private static final int MAX_ERRORS = 64;
 
-    /** More is not collected: peers can decrypt it while this node encrypts the rest of its visit. */
+    /**
+     * The amount of queued data that triggers a flush, so that peers can decrypt it while this node encrypts the rest
+     * of its token visit.
+     */
     private static final int EARLY_FLUSH_BYTES = 256 * 1024;
 
     private final int link;
@@ -44,7 +56,11 @@ final class LinkSocket implements AutoCloseable {
     private boolean waitsForRoom;
     private boolean closed;
 
-    /** @param slot what epoll tells of these sockets */
+    /**
+     * Registers the sockets with epoll.
+     *
+     * @param slot the value by which epoll events identify these sockets
+     */
     LinkSocket(
             int link,
             int slot,
@@ -100,7 +116,11 @@ final class LinkSocket implements AutoCloseable {
         return peers.hostAt(address);
     }
 
-    /** @return whether the host is talked to through this socket */
+    /**
+     * Queues datagrams for a host.
+     *
+     * @return whether the host is reached through this socket
+     */
     boolean send(int hostId, byte[] buffer, int offset, int length, int segmentSize) throws PosixException {
         UdpAddress destination = hostId == DatagramSender.GROUP ? sockets.group() : peers.of(hostId);
         if (destination == null) {
@@ -109,7 +129,8 @@ final class LinkSocket implements AutoCloseable {
         if (batch.add(destination, buffer, offset, length, segmentSize) == UdpSendBatch.FULL) {
             flush();
             if (batch.add(destination, buffer, offset, length, segmentSize) == UdpSendBatch.FULL) {
-                // the kernel takes no more: lost like a datagram on the wire, totem asks for it again
+                // The kernel accepts no more. The datagram is lost as if on the wire, and Totem requests a
+                // retransmission.
                 errors.sendFailed(link, hostId, SendError.NO_ROOM, 0, 1);
             }
         }
@@ -120,7 +141,9 @@ final class LinkSocket implements AutoCloseable {
         return true;
     }
 
-    /** Sends what waits; what the kernel does not take now leaves when the socket is writable. */
+    /**
+     * Sends the queued datagrams. Those that the kernel does not accept now are sent when the socket becomes writable.
+     */
     void flush() throws PosixException {
         collectedBytes = 0;
         if (batch.isEmpty()) {
@@ -137,7 +160,7 @@ final class LinkSocket implements AutoCloseable {
         return !batch.isEmpty();
     }
 
-    /** Handles what epoll reported; it is level triggered, so what still waits is reported again. */
+    /** Handles an epoll event. epoll is level-triggered, so any remaining data is reported again. */
     void onReady(int conditions, UdpReceiveBatch receiveBatch, DatagramHandler handler) throws PosixException {
         if ((conditions & Epoll.ERR) != 0) {
             readErrors();
@@ -151,7 +174,7 @@ final class LinkSocket implements AutoCloseable {
     }
 
     private void receive(UdpSocket receiver, UdpReceiveBatch receiveBatch, DatagramHandler handler) {
-        // a datagram can bring the reload that closes this socket
+        // A datagram can trigger the reload that closes this socket.
         for (int i = 0; i < MAX_RECEIVES && !closed; i++) {
             int received = receiveBatch.receive(receiver, handler);
             if (received < 0) {
@@ -168,19 +191,19 @@ final class LinkSocket implements AutoCloseable {
             if (error == null) {
                 return;
             }
-            tell(error);
+            report(error);
         }
     }
 
-    private void tell(SocketError error) {
+    private void report(SocketError error) {
         UdpAddress destination = error.destination();
         if (destination == null) {
             return;
         }
         if (error.origin() == SocketError.Origin.LOCAL) {
             if (error.errno() == Errno.EMSGSIZE || error.errno() == Errno.EPERM) {
-                // the lost message itself is told by the call that sent it
-                tell(destination, kindOf(error.errno()), error.info(), 0);
+                // The lost message itself is counted by the call that tried to send it.
+                report(destination, kindOf(error.errno()), error.info(), 0);
             }
             return;
         }
@@ -192,10 +215,10 @@ final class LinkSocket implements AutoCloseable {
 
     private void sendFailed(int entry, UdpAddress destination, int errno) {
         readErrors();
-        tell(destination, kindOf(errno), 0, 1);
+        report(destination, kindOf(errno), 0, 1);
     }
 
-    private void tell(UdpAddress destination, SendError kind, int kernelMtu, int lost) {
+    private void report(UdpAddress destination, SendError kind, int kernelMtu, int lost) {
         UdpAddress group = sockets.group();
         int host = peers.hostAt(destination.ip());
         if (host != 0) {
@@ -205,7 +228,7 @@ final class LinkSocket implements AutoCloseable {
         }
     }
 
-    /** Spec 10 §11.2. */
+    /** Returns whether an ICMP error means that the peer is unreachable (spec 10 §11.2). */
     private static boolean meansPeerIsGone(int errno) {
         return switch (errno) {
             case Errno.ECONNREFUSED,
@@ -228,17 +251,20 @@ final class LinkSocket implements AutoCloseable {
         };
     }
 
-    /** Sends what waits: with udpu the message that asked for another port is among it, and the others wait for it on this one. */
+    /**
+     * Flushes the queue and closes the sockets. With udpu, the queue contains the message that requested the new port,
+     * and the other nodes expect it on the old one.
+     */
     @Override
     public void close() {
         closed = true;
         try {
             flush();
         } catch (PosixException e) {
-            // what cannot be sent is lost as on the way
+            // Datagrams that cannot be sent are lost, as they could be on the network.
         }
         batch.close();
-        // closing a descriptor takes it out of the epoll set, too
+        // Closing a descriptor also removes it from the epoll set.
         sockets.close();
     }
 }

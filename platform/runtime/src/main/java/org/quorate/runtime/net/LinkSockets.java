@@ -25,15 +25,18 @@ import org.quorate.posix.net.SocketErrorQueue;
 import org.quorate.posix.net.UdpAddress;
 import org.quorate.posix.net.UdpReceiveBatch;
 
-/** The sockets of all links of this node. Belongs to the node's thread. */
+/** Manages the sockets of all links of this node. It is confined to the node's thread. */
 public final class LinkSockets implements AutoCloseable {
-    /** Runs of datagrams a receive call takes. */
+    /** The number of datagram batches that one receive call can return. */
     private static final int RECEIVE_SLOTS = 64;
 
-    /** An error can make the node send again, which can fail again; the rest is for the next wake-up. */
+    /**
+     * The limit on flush rounds. An error can make the node send again, which can fail again, so the rest is left for
+     * the next wake-up.
+     */
     private static final int MAX_FLUSH_ROUNDS = 3;
 
-    /** An address that is not there yet, or another's port, is tried again this often. */
+    /** The interval at which binding is retried if an address does not exist yet or a port is in use. */
     private static final long RETRY_NANOS = 1_000_000_000L;
 
     private final Epoll epoll;
@@ -45,9 +48,12 @@ public final class LinkSockets implements AutoCloseable {
     private final LinkErrors errors = new LinkErrors();
     private Set<Integer> blockedHosts = Set.of();
     private int socketsEver;
-    /** Where a socket could not be opened, which is told once. */
+    /** The bindings for which a socket could not be opened. Each failure is logged once. */
     private final Set<Place> closedPlaces = new HashSet<>();
-    /** By this node's address, the interface that open sockets depend on: when it is made anew, they hear nothing any more. */
+    /**
+     * The interfaces on which open sockets depend, by this node's address. If such an interface is recreated, its
+     * sockets no longer receive anything.
+     */
     private final Map<IpAddress, LinkInterface> devices = new HashMap<>();
 
     private @Nullable ClusterConfiguration current;
@@ -62,18 +68,18 @@ public final class LinkSockets implements AutoCloseable {
     }
 
     /**
-     * Where a socket of a link belongs.
+     * The local binding of a link's socket.
      *
-     * @param device of a multicast group, else 0
+     * @param device the interface index of a multicast group, otherwise 0
      */
     private record Place(int link, UdpAddress local, int device) {}
 
-    /** What a socket there needs. */
+    /** The settings of the socket at one binding. */
     private record Use(LinkParameters link, LinkInterface device, PeerAddresses peers) {}
 
     /**
-     * Opens, keeps and closes sockets so that they are those of the configuration: one for each port on which a link has peers, or for
-     * the link's own port while it has none.
+     * Opens, keeps and closes sockets to match the configuration. A link has one socket for each port on which it has
+     * peers, or one on its own port while it has none.
      */
     public void open(ClusterConfiguration configuration) {
         Map<Place, Use> places = places(configuration);
@@ -98,7 +104,7 @@ public final class LinkSockets implements AutoCloseable {
         current = configuration;
     }
 
-    /** Opens what could not be opened before, or has lost its interface, if it is time to look at that again. */
+    /** Reopens the sockets that could not be opened or have lost their interface, if a retry is due. */
     public void retry(long nowNanos) {
         ClusterConfiguration configuration = current;
         if (configuration != null && nowNanos >= nextTryNanos) {
@@ -113,12 +119,16 @@ public final class LinkSockets implements AutoCloseable {
         }
     }
 
-    /** Sets what is done when {@link #retry} has opened a socket, so that {@link #route} has new answers. */
+    /**
+     * Sets the action that runs when {@link #retry} has opened a socket, which changes the results of {@link #route}.
+     */
     public void afterRetry(Runnable action) {
         afterRetry = action;
     }
 
-    /** One that is gone is waited for. */
+    /**
+     * Returns whether an interface has been recreated. An interface that is missing does not count until it reappears.
+     */
     private boolean hasNewInterface() {
         for (Map.Entry<IpAddress, LinkInterface> used : devices.entrySet()) {
             int index = deviceOf(used.getKey()).index();
@@ -201,7 +211,7 @@ public final class LinkSockets implements AutoCloseable {
                         Subsystem.KNET,
                         Level.ERROR,
                         "udp: Unable to open the socket of link %d at %s: %s. The link stays down until that succeeds;"
-                                + " check the address and who uses the port",
+                                + " check the address and whether another process uses the port",
                         link,
                         place.local,
                         e.errnoText());
@@ -224,7 +234,7 @@ public final class LinkSockets implements AutoCloseable {
                 }
             }
         }
-        // a host that a reload has just taken away gets nothing more, which is no fault
+        // It is not an error if the host has just been removed by a reload.
         if (!open) {
             errors.sendFailed(link, hostId, SendError.NO_SOCKET, 0, 1);
         }
@@ -233,7 +243,7 @@ public final class LinkSockets implements AutoCloseable {
     /** The two ends of a link to one host. */
     public record Route(UdpAddress local, UdpAddress peer) {}
 
-    /** Where {@link #send} would send; {@code null} if the link has no open socket for this host. */
+    /** Returns the route that {@link #send} would use, or {@code null} if the link has no open socket for this host. */
     public @Nullable Route route(int link, int hostId) {
         for (LinkSocket socket : sockets) {
             UdpAddress peer = socket.link() == link ? socket.addressOf(hostId) : null;
@@ -244,7 +254,7 @@ public final class LinkSockets implements AutoCloseable {
         return null;
     }
 
-    /** Lets everything collected leave, then tells the node of what did not, until there is nothing more to do. */
+    /** Sends all queued datagrams and reports the failures to the node, repeating until there are no new failures. */
     public void flush() throws PosixException {
         for (int round = 0; round < MAX_FLUSH_ROUNDS; round++) {
             for (LinkSocket socket : sockets) {
@@ -256,7 +266,7 @@ public final class LinkSockets implements AutoCloseable {
         }
     }
 
-    /** Whether something still waits for the kernel to take it. */
+    /** Returns whether any datagrams are still waiting for the kernel to accept them. */
     public boolean isSending() {
         for (LinkSocket socket : sockets) {
             if (socket.isSending()) {
@@ -267,7 +277,7 @@ public final class LinkSockets implements AutoCloseable {
     }
 
     /**
-     * Handles an epoll event: hands over datagrams.
+     * Handles an epoll event by delivering the received datagrams.
      *
      * @param slot the data of the event
      */
@@ -285,7 +295,7 @@ public final class LinkSockets implements AutoCloseable {
         }
     }
 
-    /** Drops datagrams from and to these hosts and no others: a cut for tests. */
+    /** Drops the datagrams from and to exactly these hosts, to simulate a partition in tests. */
     public void block(int[] hostIds) {
         blockedHosts = Arrays.stream(hostIds).boxed().collect(Collectors.toUnmodifiableSet());
     }

@@ -10,9 +10,9 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 import org.quorate.posix.net.UdpAddress;
 
-/** The other members' addresses on one link and port, both ways. */
+/** Maps between the node ids and the addresses of the other members on one link and port. */
 final class PeerAddresses {
-    /** Ids of knet; greater ones, which udpu may make from addresses, are looked up. */
+    /** The highest knet node id. Larger ids, which udpu may derive from addresses, are kept in a hash map. */
     private static final int MAX_SMALL_ID = 65535;
 
     private final Map<Integer, UdpAddress> byGreatId = new HashMap<>();
@@ -20,9 +20,9 @@ final class PeerAddresses {
     private final Map<IpAddress, Integer> hosts = new HashMap<>();
 
     /**
-     * Those that are talked to on one port of the link.
+     * Collects the members that are reached on one port of the link.
      *
-     * @param device on whose network they are
+     * @param device the interface of their network
      */
     PeerAddresses(List<Member> members, int localNodeId, LinkParameters link, int port, LinkInterface device) {
         for (Member member : members) {
@@ -49,7 +49,7 @@ final class PeerAddresses {
         return nodeId >= 0 && nodeId <= MAX_SMALL_ID;
     }
 
-    /** Where to send to a host, or {@code null} if it is not on this link. */
+    /** Returns the address of a host, or {@code null} if it is not on this link. */
     @Nullable
     UdpAddress of(int hostId) {
         if (!isSmall(hostId)) {
@@ -58,7 +58,7 @@ final class PeerAddresses {
         return hostId < byHost.length ? byHost[hostId] : null;
     }
 
-    /** The host with this address, 0 for none. */
+    /** Returns the host with this address, or 0 if there is none. */
     int hostAt(IpAddress address) {
         return hosts.getOrDefault(address, 0);
     }

@@ -12,13 +12,15 @@ import org.quorate.posix.net.UdpSocket;
 import org.quorate.posix.net.UdpSocket.Fragmentation;
 
 /**
- * The sockets a link needs: one, or with the transport udp three, whose ports and addresses are the original's (spec 20 §8).
+ * The sockets that a link needs: one, or three with the transport udp. Their ports and addresses are the same as
+ * corosync's (spec 20 §8).
  *
- * @param local where single hosts send to
- * @param sender also a receiver unless there is a group
- * @param receivers in the order in which they are read: what was sent to all nodes before a token is read before it
- * @param group of the transport udp
- * @param groupDevice index of the interface on which the group is heard, 0 without one
+ * @param local the address to which other hosts send unicasts
+ * @param sender the sending socket, which also receives unless there is a group
+ * @param receivers the receiving sockets in the order in which they are read, so that a multicast that was sent before
+ *     a token is read before it
+ * @param group the multicast group of the transport udp
+ * @param groupDevice the index of the interface on which the group is received, or 0 without a group
  */
 record SocketsOfLink(
         UdpAddress local,
@@ -31,7 +33,7 @@ record SocketsOfLink(
             throws PosixException {
         MulticastParameters multicast = parameters.multicast();
         if (transport != Transport.UDP || multicast == null) {
-            // knet cuts messages itself to what the path carries; udpu leaves that to the kernel
+            // knet fragments messages to the path MTU itself. udpu leaves that to the kernel.
             UdpSocket only = UdpSocket.open(
                     local, transport == Transport.KNET ? Fragmentation.FORBIDDEN : Fragmentation.BY_KERNEL);
             return new SocketsOfLink(local, only, List.of(only), null, 0);
@@ -55,7 +57,7 @@ record SocketsOfLink(
         }
     }
 
-    /** Closes the sockets if it fails. */
+    /** Sets the traffic class of all sockets, and closes them if that fails. */
     void setDscp(int dscp) throws PosixException {
         try {
             sender.setDscp(dscp);

@@ -1,4 +1,4 @@
-/** The sockets of the links: batches in, batches out, errors told (spec 10 §11). */
+/** The sockets of the links: batched receiving, batched sending and error reporting (spec 10 §11). */
 @NullMarked
 package org.quorate.runtime.net;
 

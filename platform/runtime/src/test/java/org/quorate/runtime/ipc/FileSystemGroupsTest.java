@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.posix.local.PeerCredentials;
 import org.quorate.posix.process.Accounts;
 
-/** Who may change the files of all nodes. */
+/** Tests who may join the groups that can change the files of all nodes. */
 class FileSystemGroupsTest {
     private static final PeerCredentials ROOT = new PeerCredentials(7, 0, 0);
     private static final PeerCredentials OWN = new PeerCredentials(7, Accounts.effectiveUser(), 100);

@@ -21,7 +21,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
 import org.quorate.ipc.message.CpgData;
 
-/** Files of clients, good ones and those with which a client tries to reach what is not its own. */
+/** Tests valid client files, and files with which a client tries to access what does not belong to it. */
 class ZeroCopyBuffersTest {
     private static final Path DIRECTORY = Path.of("/dev/shm");
     private static final int HEAD = 56;
@@ -81,7 +81,7 @@ class ZeroCopyBuffersTest {
                         try {
                             return Files.readSymbolicLink(fd).toString().contains("corosync_zerocopy");
                         } catch (IOException e) {
-                            return false; // closed meanwhile
+                            return false; // The descriptor has been closed in the meantime.
                         }
                     })
                     .count();

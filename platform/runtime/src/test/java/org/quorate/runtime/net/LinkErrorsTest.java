@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.IpAddress;
 import org.quorate.knet.SendError;
 
-/** One refusal is one input of the node, however often and wherever the kernel tells it. */
+/** Tests that one send failure is one input of the node, however often and in whatever way the kernel reports it. */
 class LinkErrorsTest {
     private final LinkErrors errors = new LinkErrors();
     private final List<String> told = new ArrayList<>();

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.IpAddress;
 
-/** Which addresses the kernel understands only together with an interface. */
+/** Tests which addresses need an interface as their scope. */
 class LinkInterfaceTest {
     @ParameterizedTest
     @CsvSource({
