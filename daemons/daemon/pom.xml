@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-daemon</artifactId>
   <name>Quorate daemon</name>
-  <description>The event loop that drives a Node against the real world.</description>
+  <description>The cluster daemon, which runs a Node on a real machine.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>

@@ -1,4 +1,6 @@
-/** The event loop that drives a node against the real world, its log sinks, and the control socket to reach it. */
+/**
+ * The cluster daemon: the event loop that runs a node on a real machine, its log destinations and its control socket.
+ */
 module org.quorate.daemon {
     requires org.quorate.host;
     requires transitive org.quorate.config;

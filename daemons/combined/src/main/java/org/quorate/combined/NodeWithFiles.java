@@ -11,14 +11,14 @@ import org.quorate.daemon.DaemonOptions;
 import org.quorate.pmxcfs.HostedFileSystem;
 
 /**
- * {@code quorate daemon --clusterfs}: the ring and the cluster file system in one process. {@code --clusterfs-NAME} is the file
- * system's option {@code --NAME}.
+ * Implements {@code quorate daemon --clusterfs}, which runs the ring and the cluster file system in one process.
+ * {@code --clusterfs-NAME} is passed to the file system as {@code --NAME}.
  */
 public final class NodeWithFiles {
     private static final int EXIT_ERROR = 1;
     private static final String OPTION = "--clusterfs";
     private static final String OPTION_OF_FILES = OPTION + "-";
-    /** What the two are told. */
+    /** The command line, split into the arguments for the daemon and those for the file system. */
     record Words(List<String> daemon, List<String> files) {
         static Words of(List<String> arguments) {
             Words words = new Words(new ArrayList<>(), new ArrayList<>());
@@ -37,7 +37,7 @@ public final class NodeWithFiles {
             return words;
         }
 
-        /** The file system's, where nothing else is said with what the daemon was told. */
+        /** Returns the file system's arguments, with defaults taken from the daemon's options. */
         List<String> filesBeside(DaemonOptions options) {
             return Stream.of(
                             option("--corosync-conf", options.configurationFile()),
@@ -56,7 +56,7 @@ public final class NodeWithFiles {
     private NodeWithFiles() {}
 
     public static void main(String[] arguments) {
-        // libraries log to nobody here; that nobody is there need not be said
+        // No SLF4J provider is installed, and SLF4J need not warn about that.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         Daemon.takeStandardOutput();
         System.exit(run(List.of(arguments), System.err));
@@ -68,7 +68,7 @@ public final class NodeWithFiles {
         try {
             files = HostedFileSystem.of(words.filesBeside(DaemonOptions.parse(words.daemon())), errors)::run;
         } catch (DaemonOptions.UsageException daemonSaysSo) {
-            // so does it by itself
+            // The daemon reports the usage error itself.
         } catch (IllegalArgumentException wrong) {
             errors.println("quorate: " + OPTION + ": " + wrong.getMessage());
             return EXIT_ERROR;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How this process starts itself again as a daemon. */
+/** Builds the command with which this process restarts itself as a background daemon. */
 final class Background {
     static final File NULL_DEVICE = new File("/dev/null");
 
@@ -16,11 +16,11 @@ final class Background {
 
     private Background() {}
 
-    /** This process's own command line, to run in the foreground of a new session. */
+    /** Returns this process's own command line, extended so that it runs in the foreground of a new session. */
     static List<String> commandOfThisProcess() throws IOException {
         String words = Files.readString(COMMAND_LINE, StandardCharsets.UTF_8);
         List<String> command = new ArrayList<>(List.of(words.split("\0")));
-        // descriptors are not inherited
+        // The child does not inherit the descriptor.
         command.removeIf(word -> word.startsWith("-D" + Daemon.STANDARD_OUTPUT + "="));
         command.add("-f");
         command.add("--detached");

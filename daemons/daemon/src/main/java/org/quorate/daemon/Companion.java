@@ -2,17 +2,20 @@ package org.quorate.daemon;
 
 import java.util.concurrent.CountDownLatch;
 
-/** What else lives in the daemon's process. The ring does not wait for it: it starts late, fails or ends, and the ring goes on. */
+/**
+ * Another service that runs in the daemon's process. The ring does not wait for it, and keeps running if it starts
+ * late, fails or exits.
+ */
 @FunctionalInterface
 public interface Companion {
-    /** Nobody. */
+    /** A service that does nothing. */
     Companion NONE = ringEnded -> {};
 
     /**
-     * Lives until the ring has ended, or shorter. Called on a thread that has not the priority of the ring's, so that threads it starts
-     * have not either. Says by itself what goes wrong.
+     * Runs the service until the ring has ended; it may return earlier. It is called on a thread without the ring's
+     * priority, so the threads that it starts do not have that priority either. It reports its own errors.
      *
-     * @param ringEnded opened when it has to end; the process waits for it then
+     * @param ringEnded is released when the service must stop; the process then waits for it
      */
     void live(CountDownLatch ringEnded) throws InterruptedException;
 }

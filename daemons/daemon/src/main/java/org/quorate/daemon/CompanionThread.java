@@ -7,33 +7,33 @@ import org.quorate.base.log.Log;
 import org.quorate.base.log.Subsystem;
 
 /**
- * The thread of the daemon's companion. Made before the calling thread takes its priority, which threads inherit; begins when the ring
- * does.
+ * The thread that runs the daemon's {@link Companion}. It is created before the calling thread raises its priority,
+ * which new threads inherit, and starts working when the ring does.
  */
 final class CompanionThread implements AutoCloseable {
-    /** More than a file system takes that writes what it has. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** How long a shutdown waits for the service. It is more than the file system needs to write its pending data. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Companion companion;
     private final Log log;
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch ringEnded = new CountDownLatch(1);
     private final Thread thread;
-    private final Duration patience;
+    private final Duration stopTimeout;
     private boolean isClosed;
 
     CompanionThread(Companion companion, Log log) {
-        this(companion, log, PATIENCE);
+        this(companion, log, STOP_TIMEOUT);
     }
 
-    CompanionThread(Companion companion, Log log, Duration patience) {
+    CompanionThread(Companion companion, Log log, Duration stopTimeout) {
         this.companion = companion;
         this.log = log;
-        this.patience = patience;
+        this.stopTimeout = stopTimeout;
         this.thread = Thread.ofPlatform().daemon().name("companion").start(this::run);
     }
 
-    /** The ring starts. */
+    /** Signals that the ring is starting. */
     void begin() {
         begun.countDown();
     }
@@ -50,12 +50,15 @@ final class CompanionThread implements AutoCloseable {
             log.log(
                     Subsystem.MAIN,
                     Level.CRIT,
-                    "What runs beside the ring has ended by an internal error, please report it: %s",
+                    "The cluster file system in this process has stopped with an internal error, please report it: %s",
                     e.toString());
         }
     }
 
-    /** Has it end, and waits for that, not for ever: a new daemon has to wait for this one. Without {@link #begin} it never lived. */
+    /**
+     * Stops the service and waits for it. The wait is limited, because a new daemon must wait for this one. Without
+     * {@link #begin}, the service never runs.
+     */
     @Override
     public void close() {
         if (isClosed) {
@@ -65,12 +68,12 @@ final class CompanionThread implements AutoCloseable {
         ringEnded.countDown();
         begun.countDown();
         try {
-            if (!thread.join(patience)) {
+            if (!thread.join(stopTimeout)) {
                 log.log(
                         Subsystem.MAIN,
                         Level.CRIT,
-                        "What runs beside the ring has not ended after %d s; the daemon ends without it",
-                        patience.toSeconds());
+                        "The cluster file system in this process did not stop within %d s; the daemon exits anyway",
+                        stopTimeout.toSeconds());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

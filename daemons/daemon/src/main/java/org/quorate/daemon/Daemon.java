@@ -36,10 +36,13 @@ import org.quorate.posix.local.Syslog;
 import org.quorate.posix.process.Session;
 import org.quorate.runtime.host.StateDirectory;
 
-/** The cluster daemon: from the command line to its exit status (spec 50 §2, §22). */
+/**
+ * The main class of the cluster daemon. It parses the command line, runs the startup sequence and determines the exit
+ * status (spec 50 §2, §22).
+ */
 public final class Daemon {
     private static final String IDENT = "corosync";
-    /** The property that names the descriptor. */
+    /** The system property that holds the descriptor of the real standard output. */
     static final String STANDARD_OUTPUT = "org.quorate.stdout";
 
     private final DaemonOptions options;
@@ -55,7 +58,7 @@ public final class Daemon {
                 ZoneId.systemDefault(),
                 ProcessHandle.current().pid(),
                 machine.hostName(),
-                // A test prints its own lines there.
+                // With -t, the configuration test prints its own lines to stderr.
                 options.testOnly() ? OutputStream.nullOutputStream() : new FileOutputStream(FileDescriptor.err),
                 syslog());
     }
@@ -73,7 +76,10 @@ public final class Daemon {
         System.exit(run(List.of(arguments), Companion.NONE));
     }
 
-    /** The launcher keeps it in another descriptor from the virtual machine, which tells there what compiler directives it read. */
+    /**
+     * Restores standard output. The launcher passes it in another descriptor, because the JVM would print a note about
+     * its compiler directives there.
+     */
     public static void takeStandardOutput() {
         String descriptor = System.getProperty(STANDARD_OUTPUT);
         if (descriptor == null) {
@@ -83,15 +89,15 @@ public final class Daemon {
             Session.standardOutput(Integer.parseInt(descriptor));
         } catch (PosixException | NumberFormatException e) {
             System.err.println(
-                    "standard output is lost: " + STANDARD_OUTPUT + "=" + descriptor + ": " + e.getMessage());
+                    "cannot restore standard output: " + STANDARD_OUTPUT + "=" + descriptor + ": " + e.getMessage());
         }
     }
 
     /**
-     * Runs the daemon until it ends.
+     * Runs the daemon until it exits.
      *
-     * @param arguments as on the command line, without the command's name
-     * @param companion lives in the process while the ring does
+     * @param arguments the command line, without the command's name
+     * @param companion runs in the process for as long as the ring does
      * @return the exit status of the process
      */
     public static int run(List<String> arguments, Companion companion) {
@@ -119,7 +125,7 @@ public final class Daemon {
         }
     }
 
-    /** What the start would say, and with what status it would end. */
+    /** Prints what a start would log, and returns the status with which it would exit. */
     private int test() {
         LocalDateTime now = LocalDateTime.now(ZoneId.systemDefault());
         ConfigurationResult result = ConfigurationReader.read(options.configurationFile(), machine);
@@ -127,7 +133,7 @@ public final class Daemon {
         ConfigurationTest.Outcome outcome = ConfigurationTest.of(
                 result, prospect.notices(), prospect.failure(), timestamp -> Timestamps.of(timestamp, now));
         System.err.print(outcome.stderr());
-        // to_stderr is for the daemon's log: who tests a file reads here
+        // to_stderr only applies to the daemon's log. A user who tests a file always sees the warnings and errors here.
         outcome.logged().stream()
                 .filter(notice -> notice.level().isShownAt(Level.WARNING))
                 .map(ConfigurationNotice::text)
@@ -180,7 +186,7 @@ public final class Daemon {
         return fail(ExitStatus.CONFIGURATION, "Daemon.refuseUnsupported");
     }
 
-    /** A virtual machine cannot fork: the same program is started once more, in the foreground of a session of its own. */
+    /** Starts the same program again in the foreground of a new session, because a JVM cannot fork. */
     private int startInBackground(ConfigurationResult.Accepted accepted) {
         if (!ProcessPrivileges.isPriorityValid(accepted.configuration().system())) {
             log.apply(accepted.configuration().logging());
@@ -207,7 +213,7 @@ public final class Daemon {
             try {
                 Session.start();
             } catch (PosixException e) {
-                // it already leads a session: as good
+                // The process already leads a session, which is just as good.
             }
         }
         log.apply(configuration.logging());
@@ -267,7 +273,7 @@ public final class Daemon {
             beside.begin();
             status = node.run();
             if (status != ExitStatus.NORMAL) {
-                // as a killed node leaves it behind, harmless without its lock
+                // The pid file is left behind, as it is by a killed node. It is harmless without its lock.
                 return fail(status == 255 ? -1 : status, node.exitPlace(), status);
             }
         } catch (RingIdUnreadable e) {

@@ -7,23 +7,23 @@ import org.quorate.base.Spelling;
 import org.quorate.config.host.DefaultPaths;
 
 /**
- * Command line of the daemon (spec 50 §2) and the options that keep everything it writes in other places than a system-wide
- * corosync does.
+ * The command line of the daemon (spec 50 §2), including the options that keep its files apart from those of a
+ * system-wide corosync.
  *
  * @param configurationFile {@code -c}
  * @param foreground {@code -f}
- * @param testOnly {@code -t}: read, parse, validate, exit
+ * @param testOnly {@code -t}: read, parse and validate the configuration, then exit
  * @param showVersion {@code -v}
  * @param pidFile {@code -l}, {@code --pid-file}
- * @param stateDirectory {@code --state-dir}, wins over {@code system.state_dir}; {@code null} for that, then
- *     {@code /var/lib/corosync}
- * @param localName {@code --local-name}: found in the node list instead of the machine's host name, for several nodes on one
- *     machine
- * @param controlSocket {@code --control-socket}: path of the unix socket for tools
- * @param simulatedFaults {@code --allow-simulated-faults}: tools may cut this node off, for tests
- * @param detached {@code --detached}: given by a daemon to the process that it starts in the background
- * @param clientSockets {@code --client-sockets}: directory where clients of corosync's protocol find this node, and nowhere else, for
- *     several nodes on one machine; {@code null} for the names that are the machine's
+ * @param stateDirectory {@code --state-dir}, which overrides {@code system.state_dir}; {@code null} to use that key,
+ *     whose default is {@code /var/lib/corosync}
+ * @param localName {@code --local-name}: the name to look up in the node list instead of the host name, for several
+ *     nodes on one machine
+ * @param controlSocket {@code --control-socket}: the path of the Unix socket for tools
+ * @param simulatedFaults {@code --allow-simulated-faults}: tools may disconnect this node from others, for tests
+ * @param detached {@code --detached}: passed by a daemon to the process that it starts in the background
+ * @param clientSockets {@code --client-sockets}: the only directory in which clients of corosync's protocol find this
+ *     node, for several nodes on one machine; {@code null} for the system-wide socket names
  */
 public record DaemonOptions(
         String configurationFile,
@@ -41,10 +41,10 @@ public record DaemonOptions(
     public static final String DEFAULT_PID_FILE = "/var/run/corosync.pid";
     public static final String DEFAULT_CONTROL_SOCKET = "/run/quorate/control.sock";
 
-    /** Longest path of a file, in bytes with its NUL. */
+    /** The maximum length of a path in bytes, including its NUL. */
     private static final int PATH_MAX = 4096;
 
-    /** Wrong use; the message is for stderr and the exit status is 1. */
+    /** Thrown for an invalid command line. The message goes to stderr, and the exit status is 1. */
     public static final class UsageException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -53,7 +53,7 @@ public record DaemonOptions(
         }
     }
 
-    /** Printed after a wrong option. */
+    /** The help text, which is also printed after an invalid option. */
     public static final String USAGE = """
             usage:
                     -c     : Corosync config file path.
@@ -61,19 +61,19 @@ public record DaemonOptions(
                     -f     : Start application in foreground.
                     -t     : Test configuration and exit.
                     -v     : Display version, git revision and some useful information about Corosync and exit.
-                    --state-dir DIR          : Directory of ring id and vote tracking (default system.state_dir).
+                    --state-dir DIR          : Directory for the ring id and vote tracking files (default system.state_dir).
                     --local-name NAME        : Name of this node in the node list (default the host name).
                     --control-socket FILE    : Unix socket for tools (default %s).
-                    --client-sockets DIR     : Directory of the services' sockets, instead of the machine's names.
-                    --allow-simulated-faults : Let tools cut this node off; for tests.
-                    --clusterfs              : Run the cluster file system in this process, too.
-                    --clusterfs-NAME [VALUE] : Its option --NAME, see quorate pmxcfs.
+                    --client-sockets DIR     : Put the client sockets in DIR instead of using the system-wide names.
+                    --allow-simulated-faults : Let tools simulate network partitions; for tests.
+                    --clusterfs              : Also run the cluster file system in this process.
+                    --clusterfs-NAME [VALUE] : Pass --NAME to the cluster file system; see quorate pmxcfs.
             """.formatted(DEFAULT_CONTROL_SOCKET);
 
     /**
-     * Reads options in getopt's way: {@code -ft}, {@code -cFILE} and {@code -c FILE}.
+     * Parses the options as getopt does, accepting {@code -ft}, {@code -cFILE} and {@code -c FILE}.
      *
-     * @param arguments without the command's name
+     * @param arguments the command line, without the command's name
      */
     public static DaemonOptions parse(List<String> arguments) throws UsageException {
         return new Parser(arguments).parse();

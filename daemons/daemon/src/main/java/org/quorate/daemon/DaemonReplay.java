@@ -7,16 +7,16 @@ import org.quorate.engine.recording.ReplayWatcher;
 import org.quorate.engine.recording.WithoutPayloads;
 import org.quorate.runtime.ipc.ReplayedClientsFactory;
 
-/** Runs the node of a daemon's recording again, with what the clients of corosync's libraries asked of it. */
+/** Replays a daemon's recording, including the requests from clients of corosync's libraries. */
 public final class DaemonReplay {
     private DaemonReplay() {}
 
-    /** As {@link Replay#run}. */
+    /** Replays a recording; see {@link Replay#run}. */
     public static Replay.Outcome run(Recording recording, ReplayWatcher watcher) throws DamagedRecordingException {
         return Replay.run(recording, new ReplayedClientsFactory(), watcher, logText(recording));
     }
 
-    /** As {@link WithoutPayloads#of}. */
+    /** Removes the application payloads from a recording; see {@link WithoutPayloads#of}. */
     public static WithoutPayloads.Result withoutPayloads(Recording recording) throws DamagedRecordingException {
         return WithoutPayloads.of(recording, new ReplayedClientsFactory(), logText(recording));
     }

@@ -2,7 +2,7 @@ package org.quorate.daemon;
 
 import org.quorate.runtime.MachineOutputs;
 
-/** Exit statuses of the daemon (spec 50 §2.1). */
+/** The exit statuses of the daemon (spec 50 §2.1). */
 final class ExitStatus {
     static final int NORMAL = 0;
     static final int USAGE = 1;

@@ -22,11 +22,13 @@ import org.quorate.posix.file.ExclusiveLock;
 import org.quorate.runtime.net.LinkSockets;
 
 /**
- * Keeps the exit notice in a file, and starts the process that sends it when this one has exited (docs/operating/failures.md#crashed).
+ * Keeps the exit notice in a file, and starts the process that sends it when this one has exited
+ * (docs/operating/failures.md#crashed).
  *
- * <p>The file lies beside the pid file and has mode 0600, for whoever can read it can evict this node. It has a line for each datagram: the
- * local socket address, the peer's and the datagram, each in hexadecimal. Each process makes a new file and locks it with flock(2) before it
- * writes a notice. The kernel releases that lock when the last thread has exited, and {@code exit-watcher.pl} sends nothing without it.
+ * <p>The file is next to the pid file and has mode 0600, because anyone who can read it can evict this node. It has a
+ * line for each datagram: the local socket address, the peer's address and the datagram, each in hexadecimal. Each
+ * process creates a new file and locks it with flock(2) before it writes a notice. The kernel releases that lock when
+ * the last thread has exited, and {@code exit-watcher.pl} sends nothing until it has the lock.
  */
 final class ExitWatcher {
     private static final String SCRIPT = "exit-watcher.pl";
@@ -49,9 +51,9 @@ final class ExitWatcher {
     }
 
     /**
-     * Starts the watcher. The caller holds the lock of the pid file, so no other daemon uses the file beside it.
+     * Starts the watcher. The caller holds the lock of the pid file, so no other daemon uses the notice file.
      *
-     * @return {@code null}, after a warning, if there can be no watcher; the node works without one
+     * @return {@code null}, after logging a warning, if the watcher cannot be started; the node works without one
      */
     static @Nullable ExitWatcher start(Path pidFile, Log log) {
         Path path = Path.of(pidFile.toAbsolutePath() + SUFFIX);
@@ -80,7 +82,10 @@ final class ExitWatcher {
         }
     }
 
-    /** The script goes in by standard input, so that it need not be a file, and the jar may be replaced while it waits. */
+    /**
+     * Starts Perl and passes the script on standard input, so that it need not be a file, and the jar may be replaced
+     * while it waits.
+     */
     private static Process startProcess(Path path) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("perl", "-", "wait", path.toString())
                 .directory(new File("/"))
@@ -99,7 +104,10 @@ final class ExitWatcher {
         }
     }
 
-    /** Replaces the notice. A process that dies meanwhile leaves none, or some whole lines of the new one. */
+    /**
+     * Replaces the notice. If the process dies during the update, the file is empty or has some complete lines of the
+     * new notice.
+     */
     void update(List<PreparedDatagram> datagrams, LinkSockets sockets) {
         HexFormat hex = HexFormat.of();
         StringBuilder lines = new StringBuilder();
@@ -120,7 +128,10 @@ final class ExitWatcher {
         }
     }
 
-    /** Removes the file and ends the watcher, unless there is a notice: then the lock must stay until this process has exited. */
+    /**
+     * Removes the file and stops the watcher if the notice has been withdrawn. Otherwise the lock must be held until
+     * this process has exited.
+     */
     void closeIfWithdrawn() {
         isClosed = true;
         if (!isEmpty) {
@@ -136,7 +147,7 @@ final class ExitWatcher {
 
     private void onWatcherExit() {
         if (!isClosed) {
-            warn(log, "The exit watcher has ended with status " + process.exitValue());
+            warn(log, "The exit watcher has exited with status " + process.exitValue());
         }
     }
 
@@ -144,7 +155,7 @@ final class ExitWatcher {
         log.log(
                 Subsystem.MAIN,
                 Level.WARNING,
-                "%s. If this daemon crashes, the other nodes may notice it only by their timeouts",
+                "%s. If this daemon crashes, the other nodes may only notice it when their timeouts expire",
                 problem);
     }
 }

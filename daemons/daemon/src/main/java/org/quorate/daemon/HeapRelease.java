@@ -4,37 +4,42 @@ import java.lang.ref.WeakReference;
 import org.quorate.runtime.LoopPart;
 
 /**
- * Gives back the memory that full load left in the heap. The virtual machine's collector makes the heap smaller only when it goes
- * through all of it, which it does when the heap is full: a node that is quiet again would keep its largest size for ever. So it is
- * asked to, once after each load, when next to nothing is sent: that takes some 50 ms, a fraction of any token timeout.
+ * Returns heap memory to the operating system after a period of full load. The JVM's collector only shrinks the heap in
+ * a full collection, which it runs when the heap is full, so a node that is idle again would keep its peak size
+ * forever. This class therefore requests one full collection after each period of load, when almost nothing is being
+ * sent. That takes about 50 ms, a fraction of any token timeout.
  *
- * <p>Not where the heap may be larger than a ring needs: whatever else lives in it could take too long to go through.
+ * <p>It does nothing if the maximum heap is larger than a ring needs, because collecting whatever else is in the heap
+ * could take too long.
  */
 final class HeapRelease implements LoopPart {
     private static final long MEBIBYTE = 1024 * 1024;
 
     private static final long PERIOD_NANOS = 5_000_000_000L;
 
-    /** A node that is quiet uses less in a period. */
+    /** An idle node allocates less than this in one period. */
     private static final long QUIET_BYTES = 8 * MEBIBYTE;
 
     /** A heap that has grown by less is left alone. */
     private static final long WORTH_BYTES = 24 * MEBIBYTE;
 
-    /** Enough for a node that has only just started. */
+    /** The heap size that is enough for a node that has just started. */
     private static final long FIRST_BYTES = 40 * MEBIBYTE;
 
     static final long LARGEST_HEAP_BYTES = 256 * MEBIBYTE;
 
-    /** The virtual machine's. */
+    /** The JVM's heap. */
     interface Heap {
-        /** Bytes it may take at most. */
+        /** Returns the maximum size of the heap, in bytes. */
         long largest();
 
-        /** Bytes it occupies. */
+        /** Returns the current size of the heap, in bytes. */
         long size();
 
-        /** Bytes that were allocated since the last call; more than anything if there was a collection in between. */
+        /**
+         * Returns the number of bytes allocated since the last call, or {@link Long#MAX_VALUE} if there was a
+         * collection in between.
+         */
         long allocated();
 
         void collect();
@@ -43,7 +48,7 @@ final class HeapRelease implements LoopPart {
     private static final class JavaHeap implements Heap {
         private final Runtime runtime = Runtime.getRuntime();
         private long usedBytes;
-        /** Of an object that the next collection takes. */
+        /** A reference that the next collection clears, which reveals that there was one. */
         private WeakReference<Object> mark = new WeakReference<>(null);
 
         @Override

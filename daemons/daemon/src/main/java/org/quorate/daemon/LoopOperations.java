@@ -23,7 +23,7 @@ import org.quorate.runtime.net.LinkSockets;
 import org.quorate.services.report.VoteSummary;
 import org.quorate.services.votequorum.VotequorumInfo;
 
-/** The node as tools see it, on the node's thread. */
+/** Implements the operations that tools request over the control socket. It runs on the node's thread. */
 final class LoopOperations implements NodeOperations, LoopPart {
     private final Node node;
     private final LoopOutputs outputs;
@@ -52,7 +52,7 @@ final class LoopOperations implements NodeOperations, LoopPart {
         this.recordings = recordings;
     }
 
-    /** Tells trackers and waiting senders. */
+    /** Notifies the quorum trackers and the senders that are waiting for queue space. */
     @Override
     public void afterInputs(long nowNanos) {
         recordings.afterInputs();

@@ -25,18 +25,24 @@ import org.quorate.runtime.MachineOutputs;
 import org.quorate.runtime.host.StateDirectory;
 import org.quorate.runtime.net.LinkSockets;
 
-/** What the daemon's node does to this machine, and what its clients by the control socket are told. */
+/**
+ * Implements the outputs of the daemon's node: its effects on this machine, and the notifications for control socket
+ * clients.
+ */
 final class LoopOutputs extends MachineOutputs {
-    /** In the place of a client that was given up and has not closed yet, so that its number is not taken. */
+    /**
+     * The placeholder for a client that was cut off but has not closed yet. It keeps the client's number from being
+     * reused.
+     */
     private static final CpgListener NOBODY = new CpgListener() {
         @Override
         public void onDeliver(int nodeId, int pid, byte[] buffer, int offset, int length) {
-            // it gets no more
+            // The client receives nothing more.
         }
 
         @Override
         public void onConfigurationChange(List<CpgMember> members, List<CpgMember> left, List<CpgMember> joined) {
-            // it gets no more
+            // The client receives nothing more.
         }
     };
 
@@ -83,7 +89,7 @@ final class LoopOutputs extends MachineOutputs {
             sinks().log(
                             Subsystem.MAIN,
                             Level.WARNING,
-                            "systemd could not be told that the node is ready: %s",
+                            "Could not notify systemd that the node is ready: %s",
                             e.errnoText());
         }
     }
@@ -112,7 +118,7 @@ final class LoopOutputs extends MachineOutputs {
         return was;
     }
 
-    /** A number for a new cpg client. */
+    /** Registers a new cpg client and returns its number. */
     int addCpgListener(CpgListener listener) {
         int free = cpgListeners.indexOf(null);
         if (free >= 0) {
@@ -148,13 +154,13 @@ final class LoopOutputs extends MachineOutputs {
         }
     }
 
-    /** What goes wrong on the way to one client ends that client's deliveries, not the node. */
+    /** Cuts off a client. A failed delivery ends the deliveries to that client, but does not stop the node. */
     private void giveUp(int client, CpgListener listener, String reason) {
         cpgListeners.set(client, NOBODY);
         sinks().log(
                         Subsystem.CPG,
                         Level.WARNING,
-                        "a client gets no more messages, because one could not be handed to it: %s",
+                        "Disconnecting a cpg client, because a message could not be delivered to it: %s",
                         reason);
         listener.onEnd(new ClusterAccessException(StatusCode.NO_RESOURCES, reason));
     }
@@ -173,7 +179,7 @@ final class LoopOutputs extends MachineOutputs {
                 .toList();
     }
 
-    /** A number for a request that is answered later. */
+    /** Registers a request that is answered later and returns its number. */
     long addCompletion(Completion completion) {
         completions.put(++completionsEver, completion);
         return completionsEver;

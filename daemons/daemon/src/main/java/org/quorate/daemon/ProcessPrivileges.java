@@ -11,14 +11,14 @@ import org.quorate.posix.process.MemoryLock;
 import org.quorate.posix.process.Scheduling;
 
 /**
- * Asks the kernel for what keeps the token moving on a busy machine: real-time scheduling for the calling thread, locked memory
- * for the process (spec 50 §2.4). What is refused is a warning.
+ * Requests the privileges that keep the token moving on a busy machine: real-time scheduling for the calling thread,
+ * and locked memory for the process (spec 50 §2.4). A request that the kernel refuses causes a warning.
  *
- * <p>Memory is locked page by page when it is first touched: a virtual machine reserves much more than it uses, and locking all
- * of that would multiply the resident size.
+ * <p>Memory is locked page by page when it is first touched. A JVM reserves much more than it uses, and locking all of
+ * it would multiply the resident size.
  *
- * <p>No thread gets a lower priority than the process has, not even the JVM's compiler. After a crash every thread needs the CPU to exit, and
- * the exit notice waits for the last one ({@link ExitWatcher}).
+ * <p>No thread gets a lower priority than the process has, not even the JVM's compiler. After a crash every thread
+ * needs the CPU to exit, and the exit notice waits for the last one ({@link ExitWatcher}).
  */
 final class ProcessPrivileges {
     private static final int HIGHEST_NICE = -20;
@@ -29,12 +29,14 @@ final class ProcessPrivileges {
         this.log = log;
     }
 
-    /** Whether {@code system.priority} can be used; if not, the daemon must not start (exit status 8). */
+    /**
+     * Returns whether {@code system.priority} is valid or unused. If not, the daemon must not start (exit status 8).
+     */
     static boolean isPriorityValid(SystemConfiguration system) {
         return system.schedRr() || system.niceValue().isPresent();
     }
 
-    /** For the thread that will run the node. */
+    /** Acquires the privileges. It must be called on the thread that will run the node. */
     void acquire(SystemConfiguration system) {
         boolean moved = system.moveToRootCgroup().equals("yes");
         if (moved) {

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.engine.recording.Recording;
 
-/** Where recordings are written to: files in the state directory that only their owner can read, the newest few of them. */
+/** Writes recordings to files in the state directory that only their owner can read, and keeps only the newest few. */
 final class RecordingFiles {
-    /** A node that fails again and again must not fill the disk. */
+    /** The number of files to keep, so that a node in a crash loop does not fill the disk. */
     static final int KEPT = 5;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS");
@@ -29,13 +29,17 @@ final class RecordingFiles {
     private final Path directory;
     private final String prefix;
 
-    /** @param nodeId unsigned */
+    /**
+     * Creates the store for one node.
+     *
+     * @param nodeId the unsigned node id
+     */
     RecordingFiles(Path directory, int nodeId) {
         this.directory = directory;
         this.prefix = "recording-" + Integer.toUnsignedString(nodeId) + '-';
     }
 
-    /** Writes a file that is whole or not there, and removes all but the newest ones. */
+    /** Writes a file atomically, and removes all but the newest ones. */
     Path write(Recording recording) throws IOException {
         Path file = directory.resolve(prefix + TIME.format(LocalDateTime.now(ZoneId.systemDefault())));
         Path unfinished = directory.resolve(file.getFileName() + ".new");

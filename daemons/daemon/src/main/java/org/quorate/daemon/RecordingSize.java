@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.Cmap;
 
 /**
- * {@code quorate.recording} of corosync.conf: how much memory the flight recorder has.
+ * The memory size of the flight recorder, from {@code quorate.recording} in corosync.conf.
  *
- * @param bytes 0 for none
- * @param remark what is to be said of the configured value, or {@code null}
+ * @param bytes the size, or 0 if recording is off
+ * @param remark a warning about the configured value, or {@code null}
  */
 record RecordingSize(long bytes, @Nullable String remark) {
     static final String KEY = "quorate.recording";
@@ -18,19 +18,23 @@ record RecordingSize(long bytes, @Nullable String remark) {
     private static final long DEFAULT_BYTES = 16L << 20;
     private static final long MIN_BYTES = 1L << 20;
 
-    /** Of the heap, which everything else has to fit into as well. */
+    /**
+     * The recorder may use at most one part in this many of the heap, because everything else must fit in it as well.
+     */
     private static final int LARGEST_PART = 8;
 
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kmg]?)");
 
-    /** As the configuration says, within the heap of this process. */
+    /** Returns the configured size, limited by the heap of this process. */
     static RecordingSize of(Cmap configuration) {
         return of(configuration.getString(KEY), Runtime.getRuntime().maxMemory());
     }
 
     /**
-     * @param configured value of the key, or {@code null}
-     * @param heapBytes largest heap of this process
+     * Returns the size to use.
+     *
+     * @param configured the value of the key, or {@code null}
+     * @param heapBytes the maximum heap size of this process
      */
     static RecordingSize of(@Nullable String configured, long heapBytes) {
         long most = heapBytes / LARGEST_PART;

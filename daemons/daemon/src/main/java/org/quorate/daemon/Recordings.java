@@ -12,7 +12,10 @@ import org.quorate.daemon.log.LogSinks;
 import org.quorate.engine.recording.FlightRecorder;
 import org.quorate.engine.recording.Recording;
 
-/** Writes what the flight recorder holds when somebody asks for it or the node comes to a bad end. On the node's thread. */
+/**
+ * Writes the flight recorder's contents to a file on request, or when the node exits abnormally. It runs on the node's
+ * thread.
+ */
 final class Recordings {
     private final @Nullable FlightRecorder recorder;
     private final RecordingFiles files;
@@ -20,7 +23,11 @@ final class Recordings {
     private final AtomicBoolean writing = new AtomicBoolean();
     private @Nullable String requested;
 
-    /** @param recorder {@code null} if nothing is recorded */
+    /**
+     * Creates the writer.
+     *
+     * @param recorder the flight recorder, or {@code null} if recording is off
+     */
     Recordings(@Nullable FlightRecorder recorder, RecordingFiles files, LogSinks log) {
         this.recorder = recorder;
         this.files = files;
@@ -28,18 +35,20 @@ final class Recordings {
     }
 
     /**
-     * Takes what is held now; a thread of its own writes it.
+     * Takes a snapshot and writes it on a separate thread.
      *
-     * @param reason why, for whoever reads the recording
-     * @param completion called on that thread, or at once if there is nothing to write or it is being written
+     * @param reason why the recording is written, for its reader
+     * @param completion is called on that thread, or immediately if recording is off or another recording is being
+     *     written
      */
     void write(String reason, RecordCompletion completion) {
         if (recorder == null) {
-            completion.done(StatusCode.NOT_SUPPORTED, "nothing is recorded, because of " + RecordingSize.KEY + ": off");
+            completion.done(
+                    StatusCode.NOT_SUPPORTED, "the flight recorder is disabled by " + RecordingSize.KEY + ": off");
             return;
         }
         if (!writing.compareAndSet(false, true)) {
-            completion.done(StatusCode.TRY_AGAIN, "another recording is just being written");
+            completion.done(StatusCode.TRY_AGAIN, "another recording is being written");
             return;
         }
         Recording recording = recorder.snapshot(reason);
@@ -54,12 +63,12 @@ final class Recordings {
         });
     }
 
-    /** For who is in the middle of an input: writes at the next {@link #afterInputs}. */
+    /** Requests a recording from inside an input. It is written at the next {@link #afterInputs}. */
     void requestBetweenInputs(String reason) {
         requested = reason;
     }
 
-    /** Between inputs. */
+    /** Writes a requested recording. It must be called between inputs. */
     void afterInputs() {
         if (requested != null) {
             String reason = requested;
@@ -68,7 +77,7 @@ final class Recordings {
         }
     }
 
-    /** As the other; the log tells of it. */
+    /** Writes a recording on a separate thread, and logs the result. */
     void write(String reason) {
         write(reason, (status, text) -> {
             if (status != StatusCode.OK) {
@@ -77,7 +86,7 @@ final class Recordings {
         });
     }
 
-    /** Writes before it returns, for a node that is over. */
+    /** Writes a recording synchronously, for a node that has exited. */
     void writeLast(String reason) {
         if (recorder != null) {
             try {

@@ -2,7 +2,7 @@ package org.quorate.daemon;
 
 import java.io.IOException;
 
-/** The stored ring id can neither be read nor created. */
+/** Thrown if the ring id file can be neither read nor created. */
 final class RingIdUnreadable extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -36,11 +36,14 @@ import org.quorate.runtime.host.StateDirectory;
 import org.quorate.runtime.ipc.ClientServers;
 import org.quorate.runtime.net.LinkSockets;
 
-/** A node with everything that connects it to this machine, from the open sockets to the control socket. */
+/**
+ * Assembles and runs a node with everything that connects it to this machine, from the link sockets to the control
+ * socket.
+ */
 final class RunningNode implements AutoCloseable {
     private static final int MAX_EPOLL_EVENTS = 64;
 
-    /** What corosync-blackbox sets. */
+    /** The key that corosync-blackbox sets to request a dump. */
     private static final String BLACK_BOX = "runtime.blackbox.dump_flight_data";
 
     private final LogSinks log;
@@ -211,11 +214,15 @@ final class RunningNode implements AutoCloseable {
         }
     }
 
-    /** Runs to the node's end and returns the exit status. */
+    /** Runs the node until it exits, and returns the exit status. */
     int run() throws PosixException {
         systemd.feedWatchdog(
                 requests::submit,
-                e -> log.log(Subsystem.MAIN, Level.WARNING, "systemd's watchdog was not fed: %s", e.errnoText()));
+                e -> log.log(
+                        Subsystem.MAIN,
+                        Level.WARNING,
+                        "Could not send the watchdog keep-alive to systemd: %s",
+                        e.errnoText()));
         try {
             loop.run();
         } catch (PosixException | RuntimeException e) {
@@ -223,17 +230,17 @@ final class RunningNode implements AutoCloseable {
             throw e;
         }
         if (outputs.exitStatus() != ExitStatus.NORMAL) {
-            recordings.writeLast("the node ended with status " + outputs.exitStatus() + " at " + outputs.exitPlace());
+            recordings.writeLast("the node exited with status " + outputs.exitStatus() + " at " + outputs.exitPlace());
         }
         try {
             systemd.stopping();
         } catch (PosixException e) {
-            log.log(Subsystem.MAIN, Level.DEBUG, "systemd could not be told of the end: %s", e.errnoText());
+            log.log(Subsystem.MAIN, Level.DEBUG, "Could not notify systemd of the shutdown: %s", e.errnoText());
         }
         return outputs.exitStatus();
     }
 
-    /** Where a node that did not end normally stopped. */
+    /** Returns the location at which the node exited abnormally. */
     String exitPlace() {
         return outputs.exitPlace();
     }

@@ -16,11 +16,11 @@ import org.quorate.config.reading.NoticeCode;
 import org.quorate.engine.Node;
 
 /**
- * What a start with a configuration that was read would come to.
+ * Predicts the result of starting the daemon with a configuration that has been read.
  *
- * @param notices warnings and errors, in order
- * @param failure how it would end, or {@code null} if the node would run
- * @param error why it would end, or {@code null} if the node would run
+ * @param notices the warnings and errors, in order
+ * @param failure how the daemon would exit, or {@code null} if the node would run
+ * @param error why it would exit, or {@code null} if the node would run
  */
 public record StartProspect(
         List<ConfigurationNotice> notices,
@@ -58,7 +58,7 @@ public record StartProspect(
                 rehearsal.error());
     }
 
-    /** The same for {@code quorate config check}: a {@link Rehearsal}. */
+    /** Makes the same prediction for {@code quorate config check}, as a {@link Rehearsal}. */
     public static Rehearsal.Outcome rehearse(ConfigurationResult.Accepted accepted) {
         StartProspect prospect = of(accepted);
         return new Rehearsal.Outcome(prospect.error, prospect.error == null ? prospect.notices : List.of());

@@ -22,8 +22,8 @@ import org.quorate.engine.StoredState;
 import org.quorate.runtime.host.SecureRandomSource;
 
 /**
- * Starts a node that has neither network nor disk nor clients: what its services refuse, {@code -t} can say. It is over before a real one
- * would open its links.
+ * Starts a node without network, disk or clients, so that {@code -t} can report what its services would reject. The run
+ * ends before a real node would open its links.
  */
 final class StartRehearsal implements NodeOutputs {
     private final List<ConfigurationNotice> errors = new ArrayList<>();
@@ -34,7 +34,9 @@ final class StartRehearsal implements NodeOutputs {
     private StartRehearsal() {}
 
     /**
-     * @param accepted its map is changed
+     * Performs the dry run.
+     *
+     * @param accepted the configuration; its map is modified
      */
     static StartRehearsal of(ConfigurationResult.Accepted accepted) {
         StartRehearsal rehearsal = new StartRehearsal();
@@ -49,12 +51,12 @@ final class StartRehearsal implements NodeOutputs {
         return rehearsal;
     }
 
-    /** 0 if the node would run. */
+    /** Returns the exit status, or 0 if the node would run. */
     int exitStatus() {
         return exitStatus;
     }
 
-    /** Why the node would not run; {@code null} if it would. */
+    /** Returns why the node would not run, or {@code null} if it would. */
     @Nullable
     ConfigurationError error() {
         if (startError != null || exitStatus == 0) {
@@ -67,7 +69,7 @@ final class StartRehearsal implements NodeOutputs {
         return exitPlace;
     }
 
-    /** What it said on the way, from errors up. */
+    /** Returns the lines of level error and above that the node logged. */
     List<ConfigurationNotice> errors() {
         return List.copyOf(errors);
     }
@@ -79,7 +81,7 @@ final class StartRehearsal implements NodeOutputs {
 
     @Override
     public void log(LogEvent event) {
-        // whoever asked ends with the last line himself
+        // The caller logs the final exit line itself.
         if (event.level().isShownAt(Level.ERROR) && event.data().code() != EventCode.FAILED) {
             errors.add(new ConfigurationNotice(NoticeCode.ERROR, event.subsystem(), event.level(), event.text()));
         }
@@ -93,51 +95,51 @@ final class StartRehearsal implements NodeOutputs {
 
     @Override
     public ReloadAnswer readConfiguration() {
-        return new ReloadAnswer.Refused("nobody reloads a node that only tries to start");
+        return new ReloadAnswer.Refused("a dry run cannot reload its configuration");
     }
 
     @Override
     public void send(int link, int hostId, byte[] buffer, int offset, int length, int segmentSize) {
-        // there is no network
+        // A dry run has no network.
     }
 
     @Override
     public void openLinks(ClusterConfiguration configuration) {
-        // nor are there links
+        // A dry run has no links.
     }
 
     @Override
     public void storeRingSequence(long sequence) {
-        // the real node's is not touched
+        // The real node's state must not be touched.
     }
 
     @Override
     public void storeExpectedVotesTracking(int barrier) {
-        // as above
+        // The real node's state must not be touched.
     }
 
     @Override
     public void ready() {
-        // no ring is formed
+        // A dry run forms no ring.
     }
 
     @Override
     public void reopenLogs() {
-        // there are none
+        // A dry run has no log files.
     }
 
     @Override
     public void event(NodeEvent event) {
-        // nobody is told
+        // A dry run has no subscribers.
     }
 
     @Override
     public void cpgMessage(long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
-        // nobody is in a group
+        // A dry run has no group members.
     }
 
     @Override
     public void cpgConfiguration(long client, CpgConfiguration configuration) {
-        // as above
+        // A dry run has no group members.
     }
 }

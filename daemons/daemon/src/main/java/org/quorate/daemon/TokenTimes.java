@@ -10,7 +10,7 @@ import org.quorate.base.log.EventData;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.runtime.LoopPart;
 
-/** Tells the history every ten minutes how long the token has taken, from a look each minute. */
+/** Samples the token rotation time once a minute, and writes a summary to the event history every ten minutes. */
 final class TokenTimes implements LoopPart {
     private static final long LOOK_NANOS = 60_000_000_000L;
     private static final int LOOKS = 10;
@@ -21,7 +21,11 @@ final class TokenTimes implements LoopPart {
     private long nextNanos = -1;
     private long sentAgain;
 
-    /** @param statistics the node's, by a prefix */
+    /**
+     * Creates the sampler.
+     *
+     * @param statistics returns the node's statistics that have a prefix
+     */
     TokenTimes(Function<String, Map<String, CmapValue>> statistics, BiConsumer<EventData, String> history) {
         this.statistics = statistics;
         this.history = history;
@@ -49,7 +53,7 @@ final class TokenTimes implements LoopPart {
                     "Token rotation: " + averageMs + " ms on average, "
                             + rotations.getMax() + " ms in the worst minute; "
                             + (total < sentAgain ? total : total - sentAgain)
-                            + " packets were sent again");
+                            + " packets were retransmitted");
             sentAgain = total;
             rotations = new LongSummaryStatistics();
         }

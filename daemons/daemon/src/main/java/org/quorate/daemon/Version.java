@@ -2,9 +2,9 @@ package org.quorate.daemon;
 
 import org.quorate.host.ProductVersion;
 
-/** What the daemon says it is. */
+/** The version information that the daemon reports. */
 final class Version {
-    /** The corosync it is compatible with. */
+    /** The corosync version with which the daemon is compatible. */
     static final String COROSYNC = "3.1.7";
 
     static final String PRODUCT = ProductVersion.withName();

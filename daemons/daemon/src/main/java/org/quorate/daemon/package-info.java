@@ -1,4 +1,4 @@
-/** The event loop that drives a node against the real world. */
+/** The cluster daemon, which runs a node on a real machine. */
 @NullMarked
 package org.quorate.daemon;
 

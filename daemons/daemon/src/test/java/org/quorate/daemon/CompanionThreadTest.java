@@ -24,7 +24,7 @@ final class CompanionThreadTest {
 
     private final List<String> events = Collections.synchronizedList(new ArrayList<>());
 
-    /** As those it starts in turn. */
+    /** The same holds for the threads that it starts. */
     @Test
     void doesNotInheritWhatPriorityTheRingTakes() throws Exception {
         List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
@@ -55,7 +55,7 @@ final class CompanionThreadTest {
     private static int niceOfThisThread() {
         try {
             String stat = Files.readString(Path.of("/proc/thread-self/stat"), UTF_8);
-            // after the name in parentheses the state is field 3, the nice value field 19
+            // After the name in parentheses, the state is field 3 and the nice value is field 19.
             return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[16]);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -122,7 +122,7 @@ final class CompanionThreadTest {
         assertThat(events).containsExactly("CRIT [java.lang.IllegalStateException: a bug]");
     }
 
-    /** Notes their arguments. */
+    /** Returns a log that collects the arguments of its lines. */
     private Log lines() {
         return new Log() {
             @Override

@@ -15,7 +15,10 @@ import org.quorate.daemon.control.QuorumStatus;
 
 /** Real processes on 127.0.0.1, 127.0.0.2 and 127.0.0.3. */
 final class DaemonTest {
-    /** Longer than a busy machine keeps a process waiting: what the test lets happen is told by messages, not by a lost token. */
+    /**
+     * A token timeout longer than any scheduling delay on a busy machine, so that membership changes come from messages
+     * and not from a lost token.
+     */
     private static final int TOKEN_MS = 10_000;
 
     @TempDir
@@ -136,7 +139,7 @@ final class DaemonTest {
                     .content()
                     .contains(" corosyncerror   [MAIN  ] " + reason, "exiting with status 8 at main.c:1445.\n");
         }
-        // what only a start finds out, and said here though the log is not for this terminal
+        // Only a start detects this error. It is printed here although logging to stderr is off.
         String other = "quorum {\n  provider: other\n}\nlogging {\n  to_stderr: no\n}\n";
         try (DaemonProcess refused = DaemonProcess.start(home, configurationOf(6, other), "-t", "--local-name", "n1")) {
             assertThat(refused.awaitExit()).isEqualTo(20);
@@ -170,7 +173,10 @@ final class DaemonTest {
         }
     }
 
-    /** As the launcher starts it: the virtual machine writes how many directives it read to its standard output. */
+    /**
+     * The daemon is started as the launcher does it. The JVM writes the number of compiler directives to its standard
+     * output.
+     */
     @Test
     void standardOutputIsTheDaemonsOwn() throws Exception {
         Path output = directory.resolve("stdout");

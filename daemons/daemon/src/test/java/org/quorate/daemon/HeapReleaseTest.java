@@ -40,7 +40,7 @@ class HeapReleaseTest {
     private final HeapRelease release = new HeapRelease(heap);
     private long nanos;
 
-    /** So many periods, in each of which so much is allocated. */
+    /** Runs this many periods, and allocates this much in each. */
     private void run(int periods, long allocated) {
         for (int i = 0; i < periods; i++) {
             heap.allocated = allocated;

@@ -56,7 +56,10 @@ final class RecordingFilesTest {
         assertThat(Recording.read(Files.readAllBytes(last)).reason()).isEqualTo("a test");
     }
 
-    /** A daemon alone writes when it is asked to by the control socket, by a signal and by what corosync-blackbox does. */
+    /**
+     * A single daemon writes a recording when asked through the control socket, by a signal, and in the way
+     * corosync-blackbox does.
+     */
     @Test
     void aDaemonWritesWhenAsked() throws Exception {
         Path configuration = directory.resolve("corosync.conf");

@@ -24,10 +24,13 @@ import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.QuorumStatus;
 
-/** What an operator does to running daemons: two real processes on 127.0.0.1 and 127.0.0.2. */
+/** Tests operator actions on running daemons, with two real processes on 127.0.0.1 and 127.0.0.2. */
 final class RunningClusterTest {
 
-    /** What is said of a machine, its links and its clients, and of the resource monitoring that there is none of here. */
+    /**
+     * Matches the lines about the machine, its links and its clients, and about resource monitoring, which Quorate does
+     * not have.
+     */
     private static final Pattern NOT_OF_THE_LIFE =
             Pattern.compile("RLIMIT_MEMLOCK|lock memory|\\[KNET {2}]|\\[QB {4}]|missing a recovery key"
                     + "|Clients of corosync.s library");
@@ -174,7 +177,10 @@ final class RunningClusterTest {
         }
     }
 
-    /** Lines at notice and above between two, without what the machine or clients add: {@code notice  [SERV  ] …}. */
+    /**
+     * Returns the lines of level notice and above between two given lines, except those about the machine or clients:
+     * {@code notice [SERV ] …}.
+     */
     private static List<String> lifeOf(String log, String first, String last) {
         List<String> lines = log.lines()
                 .map(line -> line.replaceFirst("^\\w{3} \\d\\d [\\d:.]+ \\[\\d+] \\S+ corosync ", ""))

@@ -26,7 +26,7 @@ class TokenTimesTest {
         }
         assertThat(history)
                 .containsExactly(
-                        "token-times amount=6: Token rotation: 6 ms on average, 10 ms in the worst minute; 30 packets were sent again",
-                        "token-times amount=16: Token rotation: 16 ms on average, 20 ms in the worst minute; 30 packets were sent again");
+                        "token-times amount=6: Token rotation: 6 ms on average, 10 ms in the worst minute; 30 packets were retransmitted",
+                        "token-times amount=16: Token rotation: 16 ms on average, 20 ms in the worst minute; 30 packets were retransmitted");
     }
 }

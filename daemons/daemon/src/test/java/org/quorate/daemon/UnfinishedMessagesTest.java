@@ -26,7 +26,10 @@ import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.MessageHeader;
 import org.quorate.posix.PosixException;
 
-/** Members that begin long messages and do not end them, beside a member by the control socket, in a daemon with the launcher's heap. */
+/**
+ * Tests members that start long messages and never finish them, next to a control socket member, in a daemon with the
+ * launcher's heap size.
+ */
 final class UnfinishedMessagesTest {
     private static final byte[] GROUP = "long".getBytes(UTF_8);
     private static final int ANNOUNCED = 64 << 20;
@@ -127,7 +130,7 @@ final class UnfinishedMessagesTest {
     private void call(DaemonProcess daemon, IpcClient client, byte[] request) {
         daemon.await("a request to be taken", () -> {
             while (client.nextEvent(buffer, 0) > 0) {
-                // a sender that does not read would be held back
+                // A sender that does not read would be throttled.
             }
             return client.call(request, request.length, buffer) > 0
                     && MessageHeader.error(buffer, 0) == StatusCode.OK.number();

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads lines, then frames, from one connection through one bounded buffer. */
+/** Reads first lines and then frames from one connection, through one bounded buffer. */
 final class ByteInput {
     private static final int FIRST_BYTES = 4096;
 
-    /** Room for a good number of small frames in one read. */
+    /** The buffer size for frames, which lets one read return many small frames. */
     private static final int FRAMES_BYTES = 1 << 16;
 
     private final ReadableByteChannel channel;
@@ -24,7 +24,7 @@ final class ByteInput {
         this.channel = channel;
     }
 
-    /** The other side sent something no peer of ours would send. */
+    /** Thrown if the other side sends data that violates the protocol. */
     static final class MalformedInput extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -34,9 +34,10 @@ final class ByteInput {
     }
 
     /**
-     * The next line without its end, or {@code null} at the end of input; an unfinished last line is dropped.
+     * Returns the next line without its newline, or {@code null} at the end of input. An unterminated last line is
+     * dropped.
      *
-     * @throws MalformedInput if it is longer than {@code maxBytes}
+     * @throws MalformedInput if the line is longer than {@code maxBytes}
      */
     @Nullable
     String readLine(int maxBytes) throws IOException {
@@ -60,10 +61,11 @@ final class ByteInput {
     }
 
     /**
-     * Waits until at least one whole frame is there.
+     * Waits until at least one complete frame has arrived.
      *
-     * @return bytes of all whole frames now in {@link #buffer()} from {@link #offset()} on; 0 at the end of input
-     * @throws MalformedInput for a length out of range
+     * @return the size of all complete frames in {@link #buffer()}, starting at {@link #offset()}; 0 at the end of
+     *     input
+     * @throws MalformedInput if a length is out of range
      */
     int awaitFrames(int maxBody) throws IOException {
         if (buffer.length < FRAMES_BYTES) {
@@ -74,7 +76,7 @@ final class ByteInput {
             while (end - at >= CpgFrame.HEAD) {
                 int length = CpgFrame.length(buffer, at);
                 if (length < 0 || length > maxBody) {
-                    throw new MalformedInput("a frame of " + Integer.toUnsignedString(length) + " bytes");
+                    throw new MalformedInput("a frame of " + Integer.toUnsignedString(length) + " bytes is too long");
                 }
                 if (end - at - CpgFrame.HEAD < length) {
                     break;
@@ -98,7 +100,7 @@ final class ByteInput {
         return start;
     }
 
-    /** Gives back what {@link #awaitFrames} returned. */
+    /** Releases the bytes that {@link #awaitFrames} returned. */
     void consume(int bytes) {
         start += bytes;
     }

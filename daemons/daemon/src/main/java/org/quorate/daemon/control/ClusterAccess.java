@@ -6,19 +6,20 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * What a tool may ask a running daemon, whatever the way to reach it. Calls block, but never longer than the deadline the
- * connection was opened with; then they throw with {@link org.quorate.base.StatusCode#TIMEOUT}.
+ * The operations that a tool can request from a running daemon, independently of the transport. Calls block, but no
+ * longer than the timeout with which the connection was opened. After that they throw with
+ * {@link org.quorate.base.StatusCode#TIMEOUT}.
  */
 public interface ClusterAccess extends AutoCloseable {
-    /** Which of the daemon's two maps. */
+    /** Selects one of the daemon's two maps. */
     enum CmapMap {
         /** The configuration map. */
         ICMAP,
-        /** Statistics, computed when read (spec 50 §11). */
+        /** The statistics, which are computed when they are read (spec 50 §11). */
         STATS
     }
 
-    /** Told of changes on a thread of the connection; must not call back into it. */
+    /** Is notified of changes on a thread of the connection. It must not call back into the connection. */
     @FunctionalInterface
     interface QuorumListener {
         void onQuorum(QuorumStatus status);
@@ -30,59 +31,66 @@ public interface ClusterAccess extends AutoCloseable {
 
     LinkStatus linkStatus() throws ClusterAccessException;
 
-    /** One node of {@link #linkStatus}; {@link org.quorate.base.StatusCode#NOT_EXIST} if it is not configured. */
+    /**
+     * Returns one node of {@link #linkStatus}. Throws with {@link org.quorate.base.StatusCode#NOT_EXIST} if it is not
+     * configured.
+     */
     LinkStatus.Node nodeStatus(int nodeId) throws ClusterAccessException;
 
-    /** The value, or {@code null} if there is no such key. */
+    /** Returns the value, or {@code null} if there is no such key. */
     @Nullable
     CmapValue cmapGet(CmapMap map, String key) throws ClusterAccessException;
 
-    /** Entries whose key starts with the prefix (empty: all), ascending. */
+    /** Returns the entries whose keys start with the prefix, in ascending order. An empty prefix matches all keys. */
     SortedMap<String, CmapValue> cmapList(CmapMap map, String prefix) throws ClusterAccessException;
 
     void cmapSet(String key, CmapValue value) throws ClusterAccessException;
 
     void cmapDelete(String key) throws ClusterAccessException;
 
-    /** Changes of one key, or of all keys that begin with it, until the connection is closed; told like {@link QuorumListener}. */
+    /**
+     * Tracks one key, or all keys that start with it, until the connection is closed. The tracker is called like a
+     * {@link QuorumListener}.
+     */
     void cmapTrack(String key, boolean prefix, Cmap.Tracker tracker) throws ClusterAccessException;
 
-    /** The status now and after every change of quorum or membership until the connection is closed. */
+    /** Reports the status now, and after every change of quorum or membership until the connection is closed. */
     void quorumTrack(QuorumListener listener) throws ClusterAccessException;
 
-    /** Orderly stop of this node's daemon. */
+    /** Shuts down this node's daemon cleanly. */
     void shutdown(boolean force) throws ClusterAccessException;
 
-    /** Every node reads its configuration file again. */
+    /** Makes every node reload its configuration file. */
     void reload() throws ClusterAccessException;
 
-    /** This node's log files are closed and opened again. */
+    /** Closes and reopens this node's log files. */
     void reopenLogs() throws ClusterAccessException;
 
     void setExpectedVotes(int expectedVotes) throws ClusterAccessException;
 
     void setVotes(int nodeId, int votes) throws ClusterAccessException;
 
-    /** Takes the quorum device away; no error if there is none. */
+    /** Unregisters the quorum device. It is not an error if there is none. */
     void unregisterQuorumDevice() throws ClusterAccessException;
 
-    /** Ends the daemon of a node at once. */
+    /** Makes the daemon of a node exit immediately. */
     void kill(int nodeId, String reason) throws ClusterAccessException;
 
-    /** Writes what the flight recorder holds into a new file of the daemon and returns its path. */
+    /** Makes the daemon write the flight recorder's contents to a new file, and returns its path. */
     String record() throws ClusterAccessException;
 
     /**
-     * Simulation of a cut for tests: this node drops every datagram to and from the given nodes; an empty list heals.
-     * {@link org.quorate.base.StatusCode#NOT_SUPPORTED} unless the daemon runs with {@code --allow-simulated-faults}.
+     * Simulates a partition for tests: this node drops every datagram to and from the given nodes. An empty list ends
+     * the partition. Throws with {@link org.quorate.base.StatusCode#NOT_SUPPORTED} unless the daemon runs with
+     * {@code --allow-simulated-faults}.
      */
     void blockPeers(int[] nodeIds) throws ClusterAccessException;
 
     /**
-     * Joins a closed process group; the membership counts when the listener is told of it.
+     * Joins a closed process group. The caller is a member once the listener is notified of it.
      *
-     * @param group 1..128 bytes
-     * @param pid number of the member, unique in the group on this node; usually the caller's process id
+     * @param group the group name, 1..128 bytes
+     * @param pid the member's number, unique within the group on this node; usually the caller's process id
      */
     CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException;
 

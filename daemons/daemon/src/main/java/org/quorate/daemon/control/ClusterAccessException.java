@@ -2,7 +2,7 @@ package org.quorate.daemon.control;
 
 import org.quorate.base.StatusCode;
 
-/** A request that could not be answered or was refused. */
+/** Thrown if a request could not be answered or was rejected. */
 public final class ClusterAccessException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -19,8 +19,9 @@ public final class ClusterAccessException extends Exception {
     }
 
     /**
-     * Why: {@link StatusCode#LIBRARY} when no daemon is there, {@link StatusCode#ACCESS} when it may not be asked,
-     * {@link StatusCode#TIMEOUT} when it does not answer, else what the daemon said.
+     * Returns the reason: {@link StatusCode#LIBRARY} if no daemon is running, {@link StatusCode#ACCESS} if access is
+     * denied, {@link StatusCode#TIMEOUT} if the daemon does not answer, and otherwise the status that the daemon
+     * returned.
      */
     public StatusCode status() {
         return status;

@@ -1,31 +1,34 @@
 package org.quorate.daemon.control;
 
-/** The daemon as the control server sees it. Thread safe. */
+/** The interface through which the control server reaches the daemon. Implementations are thread-safe. */
 public interface ControlBackend {
-    /** Constant facts; answered without the node's thread, so also when that is stuck. */
+    /**
+     * Returns constant information about the daemon. It does not use the node's thread, so it works even if that thread
+     * is stuck.
+     */
     DaemonInfo info();
 
     /**
-     * Hands work to the node's thread and wakes it. Work is done in order; it must be short and must not throw.
+     * Queues a task for the node's thread and wakes it. Tasks run in order. They must be short and must not throw.
      *
-     * @return whether it was taken: {@code false} when the bounded queue is full or the node is stopping
+     * @return whether the task was accepted; {@code false} if the bounded queue is full or the node is stopping
      */
     boolean submit(Task task);
 
     /**
-     * How long the node's thread may take before the client is told that it does not answer, in ms. Tests raise it, because their daemons start
-     * without an AOT cache on a busy machine.
+     * Returns how long the node's thread may take before the client gets a timeout, in ms. Tests raise it, because
+     * their daemons start without an AOT cache on a busy machine.
      */
     default long nodeTimeoutMs() {
         return Long.getLong("org.quorate.control.nodeTimeoutMs", 500);
     }
 
-    /** The same for what needs other nodes. */
+    /** Returns the timeout for requests that involve other nodes, in ms. */
     default long clusterTimeoutMs() {
         return Math.max(10_000, nodeTimeoutMs());
     }
 
-    /** Work for the node's thread. */
+    /** A task for the node's thread. */
     @FunctionalInterface
     interface Task {
         void run(NodeOperations node);

@@ -27,11 +27,11 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * {@link ClusterAccess} over the control socket. One thread reads answers and events; callers wait for theirs, at most until
- * the deadline, also when the daemon accepts no connection or is stopped.
+ * Implements {@link ClusterAccess} over the control socket. One thread reads responses and events. Callers wait for
+ * their response no longer than the timeout, even if the daemon accepts no connection or is suspended.
  */
 public final class ControlClient implements ClusterAccess {
-    /** Longest line from a daemon: a listing of a large map. */
+    /** The maximum length of a line from the daemon, which allows for the listing of a large map. */
     private static final int MAX_LINE_BYTES = 1 << 24;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -50,17 +50,17 @@ public final class ControlClient implements ClusterAccess {
         this.channel = channel;
     }
 
-    /** Loads what the first request will need. Any thread may do so, beforehand. */
+    /** Preloads the classes that the first request needs. Any thread may call it in advance. */
     public static void prepare() {
         JsonLine.prepare();
     }
 
     /**
-     * Connects.
+     * Connects to a daemon.
      *
-     * @param timeout for this and for every later call
-     * @throws ClusterAccessException {@link StatusCode#LIBRARY} if no daemon listens there, {@link StatusCode#ACCESS} without the
-     *     right to connect, {@link StatusCode#TIMEOUT}
+     * @param timeout the timeout for this and every later call
+     * @throws ClusterAccessException with {@link StatusCode#LIBRARY} if no daemon listens there,
+     *     {@link StatusCode#ACCESS} if permission is denied, or {@link StatusCode#TIMEOUT}
      */
     public static ControlClient connect(Path socket, Duration timeout) throws ClusterAccessException {
         ControlClient client = new ControlClient(socket, timeout, ControlConnections.open(socket, timeout));
@@ -191,7 +191,7 @@ public final class ControlClient implements ClusterAccess {
         call(request);
     }
 
-    /** Opens a connection of its own for the group. */
+    /** Joins the group over a separate connection. */
     @Override
     public CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException {
         ObjectNode request = request("cpg-join")
@@ -275,7 +275,10 @@ public final class ControlClient implements ClusterAccess {
         }
     }
 
-    /** Requests are far smaller than a socket's buffer and few are under way: this does not block on a stopped daemon. */
+    /**
+     * Writes a request. It does not block on a suspended daemon, because requests are far smaller than a socket buffer
+     * and few are in flight.
+     */
     private synchronized void write(ObjectNode request) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(JsonLine.of(request).getBytes(StandardCharsets.UTF_8));
         while (bytes.hasRemaining()) {
@@ -283,7 +286,7 @@ public final class ControlClient implements ClusterAccess {
         }
     }
 
-    /** The answer itself if it says OK. */
+    /** Returns the response if its status is OK, and throws otherwise. */
     static ObjectNode checked(ObjectNode answer) throws ClusterAccessException {
         String name = StatusJson.text(answer, "status");
         for (StatusCode status : StatusCode.values()) {
@@ -327,7 +330,7 @@ public final class ControlClient implements ClusterAccess {
 
     private void receive(String line) throws IOException {
         if (!(JsonLine.parse(line) instanceof ObjectNode json)) {
-            throw new IllegalArgumentException("a line is no JSON object");
+            throw new IllegalArgumentException("a line is not a JSON object");
         }
         if (json.has("event")) {
             Consumer<ObjectNode> listener = trackings.get(StatusJson.integer(json, "track"));
@@ -338,7 +341,7 @@ public final class ControlClient implements ClusterAccess {
         }
         JsonNode id = StatusJson.member(json, "id");
         if (id.isNull()) {
-            // said before it read a request: too many connections
+            // The daemon sent this before reading any request, because it has too many connections.
             waiting.values().forEach(answer -> answer.complete(json));
             return;
         }

@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.base.StatusCode;
 
-/** Opening of client connections with a deadline, and the words for their ends. */
+/** Opens client connections with a timeout, and creates the exceptions for failed connections. */
 final class ControlConnections {
     private ControlConnections() {}
 
-    /** Connects on a thread of its own: a stopped daemon with a full backlog would block for ever. */
+    /**
+     * Connects on a separate thread, because connecting to a suspended daemon with a full backlog would block forever.
+     */
     static SocketChannel open(Path socket, Duration timeout) throws ClusterAccessException {
         SocketChannel channel;
         UnixDomainSocketAddress address;
@@ -73,7 +75,7 @@ final class ControlConnections {
         try {
             channel.close();
         } catch (IOException ignored) {
-            // nothing is lost
+            // A failed close loses no data.
         }
     }
 }

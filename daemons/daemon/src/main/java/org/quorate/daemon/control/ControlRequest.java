@@ -15,7 +15,9 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
-/** Carries out one request of the JSON protocol. The names of the operations are here and in docs/reference/control-protocol.md. */
+/**
+ * Executes one request of the JSON protocol. The operations are named here and in docs/reference/control-protocol.md.
+ */
 final class ControlRequest {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -43,7 +45,9 @@ final class ControlRequest {
     }
 
     /**
-     * @throws IllegalArgumentException for an unusable request
+     * Executes an operation.
+     *
+     * @throws IllegalArgumentException if the request is invalid
      */
     Answer execute(String operation, ObjectNode request) throws InterruptedException {
         return switch (operation) {
@@ -104,7 +108,7 @@ final class ControlRequest {
             case null -> ClusterAccess.CmapMap.ICMAP;
             case "icmap" -> ClusterAccess.CmapMap.ICMAP;
             case "stats" -> ClusterAccess.CmapMap.STATS;
-            default -> throw new IllegalArgumentException("no map has the name " + name);
+            default -> throw new IllegalArgumentException("unknown map " + name);
         };
     }
 
@@ -144,7 +148,7 @@ final class ControlRequest {
         return ask(node -> Answer.of(node.deleteCmap(key)));
     }
 
-    // --- trackings: the event carries the number the client chose ---
+    // --- Tracking: each event carries the number that the client chose ---
 
     private Answer cmapTrack(ObjectNode request) throws InterruptedException {
         int track = StatusJson.integer(request, "track");
@@ -207,9 +211,9 @@ final class ControlRequest {
         });
     }
 
-    // --- to the node's thread and back ---
+    // --- Calls to the node's thread ---
 
-    /** Asks the node what it can answer at once. */
+    /** Runs a query that the node can answer immediately. */
     private Answer ask(NodeQuestion question) throws InterruptedException {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         return submit(node -> answer.complete(question.answer(node)), answer, backend.nodeTimeoutMs());
@@ -220,7 +224,7 @@ final class ControlRequest {
         Answer answer(NodeOperations node);
     }
 
-    /** Starts what completes later. */
+    /** Starts an operation that completes later, and waits for it. */
     private Answer await(BiConsumer<NodeOperations, NodeOperations.Completion> start) throws InterruptedException {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         return submit(

@@ -19,16 +19,16 @@ import org.quorate.ipc.libqb.LagObserver;
 import org.quorate.runtime.ReadingPace;
 
 /**
- * The daemon's end of the control socket. Every connection has two threads of its own, which never touch the node: they hand
- * tasks to its thread through {@link ControlBackend#submit}. They are platform threads, because there are few and each message
- * would wake a poller and a carrier of virtual ones as well. Bounded in connections, in the length of a line and in what waits
- * for a slow reader.
+ * The server side of the control socket. Each connection has two threads, which never touch the node but pass tasks to
+ * its thread through {@link ControlBackend#submit}. They are platform threads, because there are few of them, and with
+ * virtual threads each message would also wake a poller and a carrier. The number of connections, the length of a line
+ * and the backlog of a slow reader are all bounded.
  */
 public final class ControlServer implements ReadingPace.Readers, Closeable {
-    /** Simultaneous connections; further ones are told so and closed. */
+    /** The maximum number of simultaneous connections. Further ones get an error and are closed. */
     static final int MAX_CONNECTIONS = 64;
 
-    /** What may wait for slow readers, all connections together; well inside the daemon's heap. */
+    /** The maximum backlog of all connections together, in bytes. It is well below the size of the daemon's heap. */
     private static final long MAX_PENDING_BYTES = 96L << 20;
 
     private final PendingBytes pending = new PendingBytes(MAX_PENDING_BYTES);
@@ -45,13 +45,13 @@ public final class ControlServer implements ReadingPace.Readers, Closeable {
     }
 
     /**
-     * Creates the socket, mode 0600, in place of one left by a daemon that is gone, and serves it until {@link #close}. That no
-     * other daemon lives is for the caller to know (it holds the pid file's lock).
+     * Creates the socket with mode 0600, replacing any stale one, and serves it until {@link #close}. The caller must
+     * ensure that no other daemon is running, by holding the lock of the pid file.
      *
-     * @throws IOException if the path is longer than a unix socket's may be (about 100 bytes) or cannot be created
+     * @throws IOException if the path is too long for a Unix socket (about 100 bytes), or the socket cannot be created
      */
     public static ControlServer start(Path path, ControlBackend backend) throws IOException {
-        // Bound under another name first: nobody can connect before the mode is set.
+        // The socket is bound under another name first, so that nobody can connect before the mode is set.
         Path unfinished = path.resolveSibling(path.getFileName() + ".new");
         Files.deleteIfExists(unfinished);
         ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -101,7 +101,7 @@ public final class ControlServer implements ReadingPace.Readers, Closeable {
         }
     }
 
-    /** Out of descriptors, for instance: try again, but not at full speed. */
+    /** Waits briefly after a failed accept, for example when descriptors run out, and returns whether to try again. */
     private boolean pause() {
         if (closed || !channel.isOpen()) {
             return false;
@@ -121,7 +121,7 @@ public final class ControlServer implements ReadingPace.Readers, Closeable {
             client.configureBlocking(false);
             client.write(ByteBuffer.wrap(answer.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException ignored) {
-            // it is refused either way
+            // The connection is rejected either way.
         }
     }
 

@@ -17,15 +17,18 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
 import org.quorate.ipc.libqb.LagObserver;
 
-/** One client on the control socket: reads requests, answers them in order, carries the events of its trackings. */
+/**
+ * Serves one client of the control socket: reads its requests, answers them in order, and sends the events that it
+ * tracks.
+ */
 final class ControlSession implements Runnable {
-    /** Longest request; the largest is the setting of a 16 KiB value. */
+    /** The maximum length of a request. The largest valid one sets a 16 KiB value. */
     static final int MAX_LINE_BYTES = 1 << 16;
 
-    /** What may wait for a client that tracks, in bytes. */
+    /** The maximum backlog of a client that tracks events, in bytes. */
     static final int MAX_PENDING_BYTES = 1 << 22;
 
-    /** The same for a cpg member: about half a second of a busy group. */
+    /** The maximum backlog of a cpg member, which is about half a second of a busy group's traffic. */
     static final int MAX_PENDING_CPG_BYTES = 1 << 25;
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -56,7 +59,7 @@ final class ControlSession implements Runnable {
         try {
             serve(new ByteInput(channel));
         } catch (IOException gone) {
-            // the client left, or was cut off by the writer
+            // The client has disconnected, or the writer has cut it off.
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } finally {
@@ -67,7 +70,7 @@ final class ControlSession implements Runnable {
         }
     }
 
-    /** The last answer still goes out, unless the client does not take it. */
+    /** Lets the writer send the last response, unless the client does not read it, and closes the connection. */
     private void finish(Thread writer) {
         try {
             writer.join(Duration.ofSeconds(1));
@@ -93,7 +96,9 @@ final class ControlSession implements Runnable {
         }
     }
 
-    /** Tells what waits for a member of a group: only that can come faster than it is read. */
+    /**
+     * Reports the backlog if the client is a group member. Only group messages can arrive faster than they are read.
+     */
     void tellLag(LagObserver observer) {
         if (isMember) {
             outbox.tellLag(observer);
@@ -118,12 +123,12 @@ final class ControlSession implements Runnable {
         }
     }
 
-    /** Whether to go on. */
+    /** Handles one request, and returns whether to read another. */
     private boolean handle(String line, ByteInput input) throws IOException, InterruptedException {
         JsonNode id = null;
         try {
             if (!(MAPPER.readTree(line) instanceof ObjectNode request)) {
-                throw new IllegalArgumentException("a request is a JSON object");
+                throw new IllegalArgumentException("a request must be a JSON object");
             }
             id = request.get("id");
             String operation = StatusJson.text(request, "op");
@@ -176,7 +181,7 @@ final class ControlSession implements Runnable {
         outbox.put(line(event));
     }
 
-    /** On the node's thread. */
+    /** Remembers a tracker so that it is stopped with the session. It is called on the node's thread. */
     private void keep(NodeOperations.Tracking tracking) {
         synchronized (this) {
             if (!ended) {
@@ -199,7 +204,10 @@ final class ControlSession implements Runnable {
         }
     }
 
-    /** For work that must not be lost: waits out a full queue, for a second at most; a stopping node needs no tidying. */
+    /**
+     * Submits a task that must not be lost, retrying for up to a second while the queue is full. A node that is
+     * stopping needs no cleanup.
+     */
     static void submitSurely(ControlBackend backend, ControlBackend.Task task) {
         for (int attempt = 0; attempt < 100 && !backend.submit(task); attempt++) {
             try {
@@ -226,7 +234,7 @@ final class ControlSession implements Runnable {
         try {
             channel.close();
         } catch (IOException ignored) {
-            // nothing is lost
+            // A failed close loses no data.
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
 
-/** {@link CpgConnection} over the control socket: frames collected here go out in large writes. */
+/** Implements {@link CpgConnection} over the control socket. It buffers frames and sends them in large writes. */
 final class CpgClient implements CpgConnection {
     private static final int MAX_ANSWER_BYTES = 1 << 16;
     private static final int WRITE_BYTES = 1 << 16;
@@ -30,7 +30,10 @@ final class CpgClient implements CpgConnection {
         this.listener = listener;
     }
 
-    /** Sends the request, waits for its answer, then lets the listener hear of everything, on a thread of the connection. */
+    /**
+     * Sends the join request and waits for its response. After that, a thread of the connection passes all events to
+     * the listener.
+     */
     static CpgClient join(SocketChannel channel, Duration timeout, ObjectNode request, CpgListener listener)
             throws ClusterAccessException {
         CpgClient client = new CpgClient(channel, listener);
@@ -173,7 +176,7 @@ final class CpgClient implements CpgConnection {
 
     private static ClusterAccessException endOf(byte[] buffer, int body, int length) throws IOException {
         if (length < 4) {
-            throw new IOException("a malformed end");
+            throw new IOException("a malformed END frame");
         }
         int number = Endian.LITTLE.getInt(buffer, body);
         String text = new String(buffer, body + 4, length - 4, StandardCharsets.UTF_8);
@@ -191,7 +194,7 @@ final class CpgClient implements CpgConnection {
             try {
                 flush();
             } catch (ClusterAccessException gone) {
-                // then nothing is left to send
+                // The connection has ended, so nothing more can be sent.
             }
             closed = true;
             ControlConnections.close(channel);

@@ -1,11 +1,14 @@
 package org.quorate.daemon.control;
 
-/** A process's place in one group; its deliveries go to the {@link CpgListener} given when joining. One thread may send. */
+/**
+ * The membership of a process in one group. Deliveries go to the {@link CpgListener} that was passed when joining. Only
+ * one thread may send.
+ */
 public interface CpgConnection extends AutoCloseable {
     /**
-     * Queues a message, blocking while the daemon has no room; {@link #flush} pushes what is still buffered here.
+     * Queues a message, and blocks while the daemon has no space. Call {@link #flush} to send what is still buffered.
      *
-     * @param length up to 1 MiB
+     * @param length the size of the message, up to 1 MiB
      */
     void send(byte[] buffer, int offset, int length) throws ClusterAccessException;
 
@@ -13,10 +16,11 @@ public interface CpgConnection extends AutoCloseable {
     void flush() throws ClusterAccessException;
 
     /**
-     * Lets the daemon itself send {@code count} messages as fast as the ring takes them; each begins with its number from
-     * {@code firstNumber} on (u64 little endian, cut if {@code size} is below 8), the rest counts up byte by byte.
+     * Makes the daemon itself send {@code count} messages as fast as the ring accepts them. Each starts with its
+     * number, counted from {@code firstNumber} (u64 little-endian, truncated if {@code size} is below 8). The remaining
+     * bytes count upward.
      *
-     * @param size bytes of each message, 1..1 MiB
+     * @param size the size of each message, from 1 byte to 1 MiB
      */
     void sendLoad(int count, int size, long firstNumber) throws ClusterAccessException;
 

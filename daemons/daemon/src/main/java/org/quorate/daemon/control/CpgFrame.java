@@ -31,16 +31,16 @@ final class CpgFrame {
     static final int CONFCHG = 4;
     static final int END = 5;
 
-    /** Largest message: the same as in libcpg. */
+    /** The maximum size of a message, which is the same as in libcpg. */
     static final int MAX_PAYLOAD = 1 << 20;
 
-    /** Node id and pid before the payload of DELIVER. */
+    /** The size of a DELIVER frame before its payload, including the node id and the pid. */
     static final int DELIVER_HEAD = HEAD + 8;
 
     static final int LOAD_BYTES = 16;
     static final int MEMBER_BYTES = 12;
 
-    /** Members, left and joined together in one CONFCHG; the protocol allows 384 each. */
+    /** The maximum total of members, left and joined in one CONFCHG. The protocol allows 384 of each. */
     static final int MAX_MEMBERS = 3 * 384;
 
     static final int MAX_BODY = MAX_PAYLOAD + 8;
@@ -91,7 +91,7 @@ final class CpgFrame {
         return frame;
     }
 
-    /** Tells the listener, or returns {@code false} for a body that is not well formed. */
+    /** Decodes a configuration change and passes it to the listener. Returns {@code false} if the body is malformed. */
     static boolean decodeConfigurationChange(byte[] body, int offset, int length, CpgListener listener) {
         if (length < 12) {
             return false;

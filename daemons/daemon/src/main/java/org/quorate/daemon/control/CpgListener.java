@@ -2,14 +2,17 @@ package org.quorate.daemon.control;
 
 import java.util.List;
 
-/** Told what happens in a closed process group, in the order all members share (spec 30 §3). */
+/** Receives the events of a closed process group, in the order that all members share (spec 30 §3). */
 public interface CpgListener {
-    /** A message. The buffer is only valid during the call. */
+    /** Handles a message. The buffer is only valid during the call. */
     void onDeliver(int nodeId, int pid, byte[] buffer, int offset, int length);
 
-    /** The members changed; {@code left} and {@code joined} say how. */
+    /** Handles a membership change, which {@code left} and {@code joined} describe. */
     void onConfigurationChange(List<CpgMember> members, List<CpgMember> left, List<CpgMember> joined);
 
-    /** Nothing more will come: the connection ended, with the cause. Not called after an own close. */
+    /**
+     * Reports that the connection has ended, and why. No more events follow. It is not called if the client closed the
+     * connection itself.
+     */
     default void onEnd(ClusterAccessException cause) {}
 }

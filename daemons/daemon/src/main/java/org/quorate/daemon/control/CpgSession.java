@@ -15,8 +15,9 @@ import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
 
 /**
- * A connection that has become a member of a group. Frames from the client are handed to the node's thread by the bufferful;
- * the next bufferful is read when all of it has been sent, so that a client cannot be faster than the ring.
+ * Serves a control socket connection that has joined a group. The client's frames are passed to the node's thread one
+ * buffer at a time. The next buffer is only read once all of the previous one has been sent, so a client cannot be
+ * faster than the ring.
  */
 final class CpgSession {
     private static final int MAX_GROUP_BYTES = 128;
@@ -27,13 +28,14 @@ final class CpgSession {
     private final int pid;
     private final Semaphore batchDone = new Semaphore(0);
 
-    // the node's thread only
+    // These fields are only used on the node's thread.
     private NodeOperations.@Nullable CpgEndpoint endpoint;
 
     private @Nullable Deliveries deliveries;
     private boolean ended;
 
-    // the batch: written by the reader before it is submitted, then the node's thread's until batchDone
+    // The reader writes the batch before submitting it. It then belongs to the node's thread until batchDone is
+    // released.
     private byte[] batch = new byte[0];
     private int next;
     private int end;
@@ -41,7 +43,7 @@ final class CpgSession {
     private long loadNumber;
     private byte[] loadMessage = new byte[0];
 
-    /** The group could not be joined. */
+    /** Thrown if the group could not be joined. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -58,7 +60,9 @@ final class CpgSession {
     }
 
     /**
-     * @throws IllegalArgumentException for an unusable request
+     * Creates the session for a join request.
+     *
+     * @throws IllegalArgumentException if the request is invalid
      */
     CpgSession(ControlBackend backend, Outbox outbox, ObjectNode request) {
         this.backend = backend;
@@ -66,11 +70,11 @@ final class CpgSession {
         this.group = Base64.getDecoder().decode(StatusJson.text(request, "group"));
         this.pid = StatusJson.integer(request, "pid");
         if (group.length == 0 || group.length > MAX_GROUP_BYTES) {
-            throw new IllegalArgumentException("a group's name has 1 to " + MAX_GROUP_BYTES + " bytes");
+            throw new IllegalArgumentException("a group name must have 1 to " + MAX_GROUP_BYTES + " bytes");
         }
     }
 
-    /** Joins, says so, then serves frames until the client leaves. */
+    /** Joins the group, sends the response, and then serves frames until the client disconnects. */
     void run(ByteInput input, byte[] joinedAnswer) throws IOException, InterruptedException, Refused {
         try {
             join(joinedAnswer);
@@ -105,7 +109,7 @@ final class CpgSession {
         try {
             status = joined.get(backend.clusterTimeoutMs(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
-            throw new Refused(StatusCode.TIMEOUT, "the ring took no message in time");
+            throw new Refused(StatusCode.TIMEOUT, "timed out while waiting for the ring to accept the join");
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -137,11 +141,11 @@ final class CpgSession {
         }
     }
 
-    /** Sends until the batch is done or the ring has no room; then goes on when it has. */
+    /** Sends until the batch is done or the ring's queue is full. In the second case it resumes when there is space. */
     private void sendBatch(NodeOperations node) {
         NodeOperations.CpgEndpoint mine = endpoint;
         if (ended || mine == null || outbox.isEnded()) {
-            loadLeft = 0; // nobody is there any more
+            loadLeft = 0; // The client has disconnected.
             batchDone.release();
             return;
         }
@@ -223,8 +227,8 @@ final class CpgSession {
     }
 
     /**
-     * Events of the group, put into the client's outbox on the node's thread, behind the answer to the join: in a ring of one node
-     * the first of them comes while the node is still joining.
+     * Puts the group's events into the client's outbox, on the node's thread. It ensures that the response to the join
+     * comes first, because in a single-node ring the first event arrives during the join.
      */
     private static final class Deliveries implements CpgListener {
         private final Outbox outbox;

@@ -1,12 +1,12 @@
 package org.quorate.daemon.control;
 
 /**
- * Which daemon answers.
+ * Identifies a running daemon.
  *
- * @param product name and version
- * @param pid process id
- * @param nodeId unsigned
- * @param configurationFile path as given to the daemon
+ * @param product the product name and version
+ * @param pid the process id
+ * @param nodeId the unsigned node id
+ * @param configurationFile the path that was passed to the daemon
  * @param simulatedFaults whether {@code --allow-simulated-faults} was given
  */
 public record DaemonInfo(String product, long pid, int nodeId, String configurationFile, boolean simulatedFaults) {}

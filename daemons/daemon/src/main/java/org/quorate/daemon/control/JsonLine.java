@@ -11,7 +11,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringWriter;
 
-/** Trees from and to text without an {@code ObjectMapper}, which takes longer to set up than a tool takes to run. */
+/**
+ * Converts between JSON trees and text without an {@code ObjectMapper}, which takes longer to set up than a tool takes
+ * to run.
+ */
 final class JsonLine {
     private static final JsonFactory STREAMS = new JsonFactory();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -65,6 +68,6 @@ final class JsonLine {
     }
 
     static void prepare() {
-        // the call has initialised this class, and with it Jackson
+        // The call itself has initialized this class, and with it Jackson.
     }
 }

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links of one node to all others: what corosync-cfgtool shows with {@code -s} and {@code -n} (spec 50 §14).
+ * The links from one node to all others, as corosync-cfgtool shows them with {@code -s} and {@code -n} (spec 50 §14).
  *
- * @param localNodeId the node asked, unsigned
+ * @param localNodeId the unsigned id of the node that was queried
  * @param transport {@code knet}, {@code udpu} or {@code udp}
- * @param nodes all configured nodes, the local one included, in node id order
+ * @param nodes all configured nodes including the local one, in node id order
  */
 public record LinkStatus(int localNodeId, String transport, List<Node> nodes) {
     public LinkStatus {
@@ -16,11 +16,11 @@ public record LinkStatus(int localNodeId, String transport, List<Node> nodes) {
     }
 
     /**
-     * A node as seen from here.
+     * A node as the local node sees it.
      *
-     * @param name from the node list, {@code null} if it has none there
-     * @param reachable at least one link is connected
-     * @param links configured ones, ascending
+     * @param name the name from the node list, or {@code null} if it has none
+     * @param reachable whether at least one link is connected
+     * @param links the configured links, in ascending order
      */
     public record Node(
             int nodeId, @Nullable String name, boolean reachable, boolean remote, boolean external, List<Link> links) {
@@ -30,16 +30,16 @@ public record LinkStatus(int localNodeId, String transport, List<Node> nodes) {
     }
 
     /**
-     * One link to that node; for the local node the end of it that is here.
+     * One link to that node. For the local node, it describes the local end.
      *
-     * @param number 0..7
-     * @param enabled configured and switched on
-     * @param connected the peer answers heartbeats
-     * @param mtu data bytes a packet carries after path MTU discovery
+     * @param number the link number, 0..7
+     * @param enabled whether the link is configured and enabled
+     * @param connected whether the peer answers heartbeats
+     * @param mtu the payload size of a packet after path MTU discovery, in bytes
      * @param protocol {@code udp} or {@code sctp}; empty for the transports udp and udpu
-     * @param localAddress numeric, empty if unknown
-     * @param remoteAddress numeric, empty if unknown
-     * @param latencyMicros average round trip, -1 while not measured
+     * @param localAddress the numeric address; empty if unknown
+     * @param remoteAddress the numeric address; empty if unknown
+     * @param latencyMicros the average round-trip time, or -1 if it has not been measured
      */
     public record Link(
             int number,

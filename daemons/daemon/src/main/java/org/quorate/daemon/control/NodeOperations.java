@@ -5,40 +5,52 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 
-/** What can be asked of the node; only on the node's thread, never blocking. Callbacks come on that thread too. */
+/**
+ * The operations that the control server can perform on the node. They must be called on the node's thread and never
+ * block. Callbacks also run on that thread.
+ */
 public interface NodeOperations {
-    /** Outcome of something that needs other nodes; called exactly once, possibly at once. */
+    /**
+     * Receives the result of an operation that involves other nodes. It is called exactly once, possibly immediately.
+     */
     @FunctionalInterface
     interface Completion {
         void done(StatusCode status);
     }
 
-    /** Outcome of writing a recording; called exactly once, on any thread. */
+    /** Receives the result of writing a recording. It is called exactly once, on any thread. */
     @FunctionalInterface
     interface RecordCompletion {
-        /** @param text the file's path, or why there is none */
+        /**
+         * Reports the result.
+         *
+         * @param text the path of the file, or the reason why none was written
+         */
         void done(StatusCode status, String text);
     }
 
-    /** Handle of a registered callback. */
+    /** The handle of a registered callback. */
     @FunctionalInterface
     interface Tracking {
         void stop();
     }
 
-    /** A member of cpg groups, with its own event order. Forgotten by the node after {@link #close}. */
+    /** A cpg client with its own stream of events. The node forgets it after {@link #close}. */
     interface CpgEndpoint {
-        /** Joins; the listener hears of it when it has happened. {@link StatusCode#TRY_AGAIN} while there is no room. */
+        /**
+         * Joins a group, and notifies the listener once that has happened. Returns {@link StatusCode#TRY_AGAIN} while
+         * the send queue is full.
+         */
         StatusCode join(byte[] group, int pid);
 
         /**
-         * Queues one message to the joined group; the bytes are copied.
+         * Queues one message to the joined group. The bytes are copied.
          *
-         * @return {@link StatusCode#TRY_AGAIN} while there is no room
+         * @return {@link StatusCode#TRY_AGAIN} while the send queue is full
          */
         StatusCode send(byte[] buffer, int offset, int length);
 
-        /** Leaves as a process that ends. */
+        /** Leaves the group as if the process had exited. */
         void close();
     }
 
@@ -46,23 +58,26 @@ public interface NodeOperations {
 
     LinkStatus linkStatus();
 
-    /** The configuration map; the caller checks {@link Cmap#isReadOnly}. */
+    /** Returns the configuration map. The caller must check {@link Cmap#isReadOnly}. */
     Cmap cmap();
 
-    /** For a client: {@link StatusCode#ACCESS} for a read-only key. Also takes {@code stats.clear.*}. */
+    /**
+     * Sets a key on behalf of a client. Returns {@link StatusCode#ACCESS} for a read-only key. It also accepts
+     * {@code stats.clear.*}.
+     */
     default StatusCode setCmap(String key, CmapValue value) {
         return cmap().isReadOnly(key) ? StatusCode.ACCESS : cmap().set(key, value);
     }
 
-    /** For a client: {@link StatusCode#ACCESS} for a read-only key. */
+    /** Deletes a key on behalf of a client. Returns {@link StatusCode#ACCESS} for a read-only key. */
     default StatusCode deleteCmap(String key) {
         return cmap().isReadOnly(key) ? StatusCode.ACCESS : cmap().delete(key);
     }
 
-    /** The statistics map's entries whose key starts with the prefix. */
+    /** Returns the entries of the stats map whose keys start with the prefix. */
     SortedMap<String, CmapValue> statistics(String prefix);
 
-    /** Called after every change of quorum, votes or membership. */
+    /** Registers a callback that runs after every change of quorum, votes or membership. */
     Tracking trackQuorum(Runnable onChange);
 
     void shutdown(boolean force, Completion completion);
@@ -79,13 +94,16 @@ public interface NodeOperations {
 
     void kill(int nodeId, String reason, Completion completion);
 
-    /** Writes what the flight recorder holds into a file in the state directory. */
+    /** Writes the flight recorder's contents to a file in the state directory. */
     void record(RecordCompletion completion);
 
-    /** Replaces the set of nodes from and to which datagrams are dropped; {@link StatusCode#NOT_SUPPORTED} unless allowed. */
+    /**
+     * Replaces the set of nodes from and to which datagrams are dropped. Returns {@link StatusCode#NOT_SUPPORTED}
+     * unless simulated faults are allowed.
+     */
     StatusCode blockPeers(int[] nodeIds);
 
-    /** A new endpoint, member of nothing. */
+    /** Creates an endpoint that has not joined any group. */
     CpgEndpoint openCpg(CpgListener listener);
 
     /** Runs the action once when sending may succeed again, at the latest after the next token visit. */

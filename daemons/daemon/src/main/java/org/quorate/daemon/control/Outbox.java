@@ -8,12 +8,15 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ipc.libqb.LagObserver;
 
 /**
- * Bytes on their way to one client: filled by the node's thread and by the session without ever blocking, emptied in large
- * pieces by the session's writer. Bounded: a client that reads too slowly is cut off, because an event left out would break the
- * order it relies on.
+ * The output buffer of one client. The node's thread and the session fill it without ever blocking, and the session's
+ * writer drains it in large chunks. It is bounded: a client that reads too slowly is cut off, because skipping an event
+ * would break the order on which it relies.
  */
 final class Outbox {
-    /** Handed to the writer in one piece; larger writes would only grow the copy the channel makes of them. */
+    /**
+     * The size of the chunks that the writer takes. Larger writes would only enlarge the copy that the channel makes of
+     * them.
+     */
     private static final int CHUNK_BYTES = 1 << 16;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -22,22 +25,24 @@ final class Outbox {
     private final Runnable onOverflow;
     private int limit;
 
-    /** All full but the last, which has {@link #lastFilled} bytes. */
+    /** The queued chunks. All are full except the last, which has {@link #lastFilled} bytes. */
     private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
 
     private int lastFilled;
     private byte @Nullable [] taken;
     private byte @Nullable [] spare;
     private int waiting;
-    /** When the client last took some, or the first of them came. */
+    /** The time at which the client last read data, or at which the outbox last became non-empty. */
     private long readNanos;
 
     private boolean ended;
 
     /**
-     * @param limit bytes that may wait here
-     * @param shared bytes that may wait in all outboxes
-     * @param onOverflow called once, on a thread of its own, when more would have to wait: the writer may be stuck
+     * Creates an empty outbox.
+     *
+     * @param limit the maximum backlog of this outbox, in bytes
+     * @param shared the budget for all outboxes together
+     * @param onOverflow is called once when a limit is exceeded, on a separate thread because the writer may be stuck
      */
     Outbox(int limit, PendingBytes shared, Runnable onOverflow) {
         this.limit = limit;
@@ -45,7 +50,7 @@ final class Outbox {
         this.onOverflow = onOverflow;
     }
 
-    /** Lets more bytes wait from now on. */
+    /** Raises the maximum backlog. */
     void raiseLimit(int newLimit) {
         lock.lock();
         try {
@@ -56,9 +61,9 @@ final class Outbox {
     }
 
     /**
-     * Appends two pieces as one. What does not fit ends the outbox: what was put before may still be taken.
+     * Appends two pieces atomically. If they do not fit, the outbox ends, but earlier data can still be taken.
      *
-     * @return {@code false} after the end or beyond a limit
+     * @return {@code false} if the outbox has ended or a limit is exceeded
      */
     boolean put(byte[] head, int headLength, byte[] tail, int tailOffset, int tailLength) {
         lock.lock();
@@ -108,7 +113,10 @@ final class Outbox {
         }
     }
 
-    /** Waits for bytes and takes some; valid until the next call. {@code null} when ended and empty. */
+    /**
+     * Waits for data and returns the next chunk, which is valid until the next call. Returns {@code null} once the
+     * outbox has ended and is empty.
+     */
     @Nullable
     ByteBuffer take() throws InterruptedException {
         lock.lock();
@@ -133,7 +141,7 @@ final class Outbox {
         }
     }
 
-    /** Tells how much waits, if anything does. */
+    /** Reports the backlog, if there is one. */
     void tellLag(LagObserver observer) {
         int bytes;
         long silentNanos;
@@ -149,7 +157,7 @@ final class Outbox {
         }
     }
 
-    /** Whether nothing is accepted any more. */
+    /** Returns whether the outbox no longer accepts data. */
     boolean isEnded() {
         lock.lock();
         try {
@@ -159,7 +167,7 @@ final class Outbox {
         }
     }
 
-    /** No more is accepted; what waits can still be taken. */
+    /** Stops accepting data. Queued data can still be taken. */
     void end() {
         lock.lock();
         try {
@@ -170,7 +178,7 @@ final class Outbox {
         }
     }
 
-    /** Ends it and forgets what waits: the client is gone. */
+    /** Ends the outbox and discards the queued data, because the client has disconnected. */
     void discard() {
         lock.lock();
         try {

@@ -2,7 +2,9 @@ package org.quorate.daemon.control;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What may wait for all clients together: no number of slow readers can use up the daemon's memory. */
+/**
+ * The shared budget for the backlog of all clients, so that no number of slow readers can exhaust the daemon's memory.
+ */
 final class PendingBytes {
     private final long limit;
     private final AtomicLong left;

@@ -7,14 +7,14 @@ import org.quorate.base.RingId;
 import org.quorate.services.report.VoteSummary;
 
 /**
- * Quorum and votes as one node sees them: everything corosync-quorumtool shows (spec 50 §15).
+ * The quorum and votes as one node sees them, which is everything that corosync-quorumtool shows (spec 50 §15).
  *
- * @param provider {@code corosync_votequorum}, or {@code null} when no provider is configured
- * @param nodeId the node asked, unsigned
- * @param ringId of the current membership
- * @param quorate whether this node may act
- * @param members nodes of the current membership in node id order
- * @param votes what votequorum knows, {@code null} without it
+ * @param provider {@code corosync_votequorum}, or {@code null} if no provider is configured
+ * @param nodeId the unsigned id of the node that was queried
+ * @param ringId the id of the current membership
+ * @param quorate whether this node has quorum
+ * @param members the nodes of the current membership, in node id order
+ * @param votes the vote counts of votequorum, or {@code null} without it
  */
 public record QuorumStatus(
         @Nullable String provider,
@@ -30,10 +30,10 @@ public record QuorumStatus(
     /**
      * A node of the membership.
      *
-     * @param votes of this node; 0 without votequorum
-     * @param name from the node list, {@code null} if it has none there
-     * @param addresses numeric, by link; missing links are left out
-     * @param qdevice what the node says about its quorum device
+     * @param votes the node's votes; 0 without votequorum
+     * @param name the name from the node list, or {@code null} if it has none
+     * @param addresses the numeric addresses in link order; missing links are left out
+     * @param qdevice the state that the node reports for its quorum device
      */
     public record Member(
             int nodeId, int votes, @Nullable String name, List<String> addresses, Set<QdeviceFlag> qdevice) {
@@ -43,7 +43,7 @@ public record QuorumStatus(
         }
     }
 
-    /** Of a member, about its quorum device; {@link #REGISTERED} absent prints as NR. */
+    /** The state of a member's quorum device. If {@link #REGISTERED} is absent, tools print NR. */
     public enum QdeviceFlag {
         REGISTERED,
         ALIVE,

@@ -18,8 +18,8 @@ import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
 /**
- * The state records as JSON, in both directions: on the control socket and in what {@code --json} prints (docs/reference/json.md). Node
- * ids are plain numbers 0..4294967295. Decoders ignore members they do not know.
+ * Converts the status records to and from JSON, for the control socket and for the output of {@code --json}
+ * (docs/reference/json.md). Node ids are plain numbers 0..4294967295. Decoders ignore unknown members.
  *
  * <p>Decoders throw {@link IllegalArgumentException} for anything that is missing or has the wrong type.
  */
@@ -209,7 +209,10 @@ public final class StatusJson {
 
     // --- cmap ---
 
-    /** {@code {"type":"u32","value":"3"}}; the text is what cmapctl prints, of binary values base64, of numbers exact. */
+    /**
+     * Encodes a value, as in {@code {"type":"u32","value":"3"}}. The text is what cmapctl prints. Binary values are
+     * encoded in base64, and floating-point numbers additionally in base64 so that they stay exact.
+     */
     public static ObjectNode toJson(CmapValue value) {
         ObjectNode json = JSON.objectNode();
         json.put("type", value.type().word());
@@ -239,7 +242,7 @@ public final class StatusJson {
         throw new IllegalArgumentException("unknown type " + word);
     }
 
-    // --- pieces ---
+    // --- helpers ---
 
     static long unsigned(int nodeId) {
         return Integer.toUnsignedLong(nodeId);
@@ -312,14 +315,14 @@ public final class StatusJson {
         List<String> found = new ArrayList<>();
         for (JsonNode entry : array(json, name)) {
             if (!entry.isTextual()) {
-                throw new IllegalArgumentException(name + " has something else than a string");
+                throw new IllegalArgumentException(name + " contains an element that is not a string");
             }
             found.add(entry.textValue());
         }
         return found;
     }
 
-    /** The chosen constants in declaration order, in lower case. */
+    /** Returns the names of the chosen constants in lower case, in declaration order. */
     private static <E extends Enum<E>> ArrayNode words(EnumSet<E> all, Set<E> chosen) {
         ArrayNode words = JSON.arrayNode();
         for (E constant : all) {
@@ -330,7 +333,7 @@ public final class StatusJson {
         return words;
     }
 
-    /** Unknown words are left out: a newer daemon may have more flags. */
+    /** Decodes a set of flags. Unknown names are ignored, because a newer daemon may have more flags. */
     private static <E extends Enum<E>> Set<E> flags(Class<E> type, JsonNode json, String name) {
         Set<E> found = EnumSet.noneOf(type);
         for (E constant : EnumSet.allOf(type)) {

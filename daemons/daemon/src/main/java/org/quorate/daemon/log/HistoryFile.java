@@ -23,16 +23,18 @@ import org.quorate.base.log.Subsystem;
  * so the file stays readable after a downgrade.
  */
 public final class HistoryFile {
-    /** The size of each of the two files: about 6000 entries, or five weeks of a node to which nothing happens. */
+    /** The size of each of the two files: about 6000 entries, or five weeks on an uneventful node. */
     static final int MAX_BYTES = 768 << 10;
 
-    /** A warning that comes again and again is not to push the days before out. */
+    /**
+     * The minimum interval between identical entries, so that a recurring warning does not displace the previous days.
+     */
     private static final long REPEAT_MS = 60_000;
 
     private static final int MAX_REMEMBERED = 256;
     private static final int MAX_TEXT = 1000;
 
-    /** What makes two entries repetitions of each other. */
+    /** The fields that identify an entry as a repetition of another. */
     private record Identity(EventData data, String text) {}
 
     private final Path file;
@@ -43,7 +45,7 @@ public final class HistoryFile {
         this.file = stateDirectory.resolve("history");
     }
 
-    /** Whether a line of this kind may be one for it. */
+    /** Returns whether a line of this subsystem and level may belong in the history. */
     public static boolean mayWant(Subsystem subsystem, Level level) {
         return level.isShownAt(subsystem == Subsystem.KNET ? Level.INFO : Level.NOTICE);
     }
@@ -76,7 +78,7 @@ public final class HistoryFile {
             // These accompany every start, ring or link failure, and add nothing to the entry for that.
             case SERVICE_LOADED, SERVICE_UNLOADED, MEMBER_LIST, SYNC_COMPLETED, RETRANSMIT_LIST, NO_ACTIVE_LINKS ->
                 false;
-            // Another count or duration does not make one of these new, but another node or address does.
+            // These count as new if the node or address differs, but not if only a count or duration does.
             case STALLED,
                     PAUSED,
                     TOKEN_LATE,
@@ -102,7 +104,7 @@ public final class HistoryFile {
         if (size >= MAX_BYTES) {
             Files.move(file, file.resolveSibling("history.1"), StandardCopyOption.ATOMIC_MOVE);
         }
-        // a crash or a full disk may have left half a line
+        // A crash or a full disk may have left an incomplete line.
         String begin = isAtLineStart || size == 0 ? "" : "\n";
         String text = event.text().strip();
         String line = text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("\\R", " ");

@@ -6,7 +6,10 @@ import java.time.ZoneId;
 import org.quorate.base.log.LogEvent;
 import org.quorate.config.logging.LoggingConfiguration.Timestamp;
 
-/** The texts of one log line (spec 50 §7.2). Not thread safe: it remembers the second it formatted last. */
+/**
+ * Formats log lines for each destination (spec 50 §7.2). It is not thread-safe, because it caches the last second that
+ * it formatted.
+ */
 final class LineFormat {
     private final ZoneId zone;
     private final long pid;
@@ -20,18 +23,24 @@ final class LineFormat {
         this.hostName = hostName;
     }
 
-    /** {@code Nov 22 07:30:58.021 notice  [MAIN  ] text}. */
+    /** Formats a line for stderr: {@code Nov 22 07:30:58.021 notice [MAIN ] text}. */
     String forStderr(Timestamp timestamp, long wallMillis, LogEvent event) {
         return stamp(timestamp, wallMillis) + levelAndText(event);
     }
 
-    /** {@code Nov 22 07:30:58.021 [11974] node1 corosync notice  [MAIN  ] text}; with the timestamp a blank is lost, as in the original. */
+    /**
+     * Formats a line for a file: {@code Nov 22 07:30:58.021 [11974] node1 corosync notice [MAIN ] text}. Without a
+     * timestamp, the space after the program name is missing, as in corosync.
+     */
     String forFile(Timestamp timestamp, long wallMillis, LogEvent event) {
         String program = timestamp == Timestamp.OFF ? " corosync" : " corosync ";
         return stamp(timestamp, wallMillis) + '[' + pid + "] " + hostName + program + levelAndText(event);
     }
 
-    /** What follows {@code corosync[18153]: } in syslog: the blank behind a removed timestamp stays. */
+    /**
+     * Formats the text that follows {@code corosync[18153]: } in syslog. The space that followed the removed timestamp
+     * remains.
+     */
     static String forSyslog(Timestamp timestamp, LogEvent event) {
         return (timestamp == Timestamp.OFF ? " " : "  ") + tagAndText(event);
     }

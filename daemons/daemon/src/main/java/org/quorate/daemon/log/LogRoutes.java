@@ -10,7 +10,10 @@ import org.quorate.base.log.Subsystem;
 import org.quorate.config.logging.LogSettings;
 import org.quorate.config.logging.LoggingConfiguration;
 
-/** Which line goes where. {@code fileline} and {@code function_name} have no effect: a line here is data, not a place in a file. */
+/**
+ * Decides which destinations receive a log line. {@code fileline} and {@code function_name} have no effect, because log
+ * events carry no source location.
+ */
 final class LogRoutes {
     private final LoggingConfiguration.Timestamp timestamp;
     private final int facility;
@@ -18,7 +21,7 @@ final class LogRoutes {
 
     LogRoutes(LoggingConfiguration configuration) {
         this.timestamp = configuration.timestamp();
-        // one facility for the process: the last one set wins
+        // The process has only one facility, so the last one that is set wins.
         String word = configuration.defaults().syslogFacility();
         for (LogSettings own : configuration.subsystems().values()) {
             word = own.syslogFacility();
@@ -51,7 +54,7 @@ final class LogRoutes {
         return of.toSyslog() && level.isShownAt(of.syslogThreshold());
     }
 
-    /** The file the line goes to, or {@code null}. */
+    /** Returns the file to which the line is written, or {@code null}. */
     @Nullable
     String file(Subsystem subsystem, Level level) {
         LogSettings of = of(subsystem);

@@ -26,11 +26,12 @@ import org.quorate.posix.local.Syslog;
 import org.quorate.runtime.NodeLog;
 
 /**
- * Takes log lines from any thread without ever blocking it: a bounded queue feeds one writer thread, and lines that find it full
- * are dropped, counted and reported by number as soon as there is room again.
+ * Writes log lines to stderr, files, syslog and the event history, without ever blocking the caller. A bounded queue
+ * feeds one writer thread. Lines are dropped while the queue is full, and their number is logged as soon as there is
+ * space again.
  */
 public final class LogSinks implements NodeLog, AutoCloseable {
-    /** Lines that may wait: some seconds of the worst storm on a slow disk. */
+    /** The capacity of the queue: a few seconds of the worst log storm on a slow disk. */
     private static final int QUEUE_LINES = 8192;
 
     private static final int BATCH_LINES = 256;
@@ -67,9 +68,11 @@ public final class LogSinks implements NodeLog, AutoCloseable {
     private boolean hasHistoryFailed;
 
     /**
-     * @param pid shown in the log file
-     * @param stderr written unbuffered
-     * @param syslog {@code null} if there is none
+     * Starts the writer thread.
+     *
+     * @param pid the process id that the log file shows
+     * @param stderr the stream for stderr, which is written unbuffered
+     * @param syslog the connection to syslog, or {@code null} if there is none
      */
     public LogSinks(ZoneId zone, long pid, String hostName, OutputStream stderr, @Nullable Syslog syslog) {
         this.format = new LineFormat(zone, pid, hostName);
@@ -87,25 +90,28 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         enqueue(new Item.Apply(newRoutes));
     }
 
-    /** Closes and opens the log files, after lines already logged (spec 30 §6.6). */
+    /** Closes and reopens the log files, after the lines that are already queued (spec 30 §6.6). */
     @Override
     public void reopen() {
         enqueue(new Item.Reopen());
     }
 
-    /** From now on what matters is kept in the node's history, too. */
+    /** Starts writing significant lines to the node's event history as well. */
     public void keepHistory(Path stateDirectory) {
         keepsHistory = true;
         enqueue(new Item.Keep(new HistoryFile(stateDirectory)));
     }
 
-    /** A line for the history alone. */
+    /** Writes a line only to the event history. */
     public void remember(EventData data, String text) {
         LogEvent event = new LogEvent(0, Subsystem.MAIN, Level.NOTICE, text, List.of(), data);
         enqueue(new Item.Remember(System.currentTimeMillis(), event));
     }
 
-    /** A message from before the logging section was read: syslog only, without subsystem. */
+    /**
+     * Sends a message only to syslog and without a subsystem. It is for errors that occur before the logging section
+     * has been read.
+     */
     public void plainToSyslog(Level level, String text) {
         enqueue(new Item.Plain(level, text));
     }
@@ -121,12 +127,12 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         enqueue(new Item.Line(System.currentTimeMillis(), event));
     }
 
-    /** Lines lost since the start because the writer could not keep up. */
+    /** Returns the number of lines dropped since the start because the writer could not keep up. */
     public long droppedLines() {
         return dropped.get();
     }
 
-    /** Writes what is queued, at most 3 s long, and ends the writer. */
+    /** Writes the queued lines, waiting at most 3 s, and stops the writer. */
     @Override
     public void close() {
         try {
@@ -213,7 +219,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         }
     }
 
-    /** A failure is told once, and each later line is tried. */
+    /** Offers a line to the event history. A failure is logged only once, but each later line is still attempted. */
     private void toHistory(long wallMillis, LogEvent event) {
         try {
             if (history != null) {
@@ -227,7 +233,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
                                 0,
                                 Subsystem.MAIN,
                                 Level.WARNING,
-                                "The history cannot be written: " + e.getMessage(),
+                                "The event history cannot be written: " + e.getMessage(),
                                 List.of()));
             }
             hasHistoryFailed = true;
@@ -247,7 +253,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
                 file = new BufferedOutputStream(
                         Files.newOutputStream(Path.of(path), StandardOpenOption.CREATE, StandardOpenOption.APPEND));
             } catch (IOException e) {
-                // the original's words go to the sinks that still work
+                // This text is corosync's. It goes to stderr, which still works.
                 stderrText
                         .append("Unable to reopen log file ")
                         .append(path)
@@ -275,7 +281,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
             try {
                 file.close();
             } catch (IOException e) {
-                // there is nowhere left to say that a log file could not be closed
+                // There is nowhere left to report that a log file could not be closed.
             }
         }
         files.clear();
@@ -285,7 +291,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         try {
             target.write(bytes(text));
         } catch (IOException e) {
-            // a full disk or a closed terminal must not end the node; the other sinks have the line
+            // A full disk or a closed terminal must not stop the node. The other destinations still get the line.
         }
     }
 
@@ -293,7 +299,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         try {
             target.flush();
         } catch (IOException e) {
-            // as in writeTo
+            // The error is ignored for the same reason as in writeTo.
         }
     }
 

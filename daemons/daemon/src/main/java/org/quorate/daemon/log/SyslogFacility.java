@@ -1,12 +1,12 @@
 package org.quorate.daemon.log;
 
-/** Names and numbers of syslog facilities that the configuration accepts (spec 50 §7.1, RFC 3164). */
+/** Maps the syslog facility names that the configuration accepts to their numbers (spec 50 §7.1, RFC 3164). */
 final class SyslogFacility {
     static final int DAEMON = 3;
 
     private SyslogFacility() {}
 
-    /** The number, or -1 for an unknown name. */
+    /** Returns the number of a facility, or -1 for an unknown name. */
     static int numberOf(String name) {
         return switch (name) {
             case "kern" -> 0;

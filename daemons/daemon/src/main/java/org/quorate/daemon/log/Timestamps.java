@@ -5,7 +5,7 @@ import java.time.temporal.ChronoField;
 import java.util.Locale;
 import org.quorate.config.logging.LoggingConfiguration.Timestamp;
 
-/** The time as log lines show it: {@code Nov 22 07:37:52.213} (spec 50 §7.2). */
+/** Formats times for log lines, as in {@code Nov 22 07:37:52.213} (spec 50 §7.2). */
 public final class Timestamps {
     private static final String[] MONTHS = {
         "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"

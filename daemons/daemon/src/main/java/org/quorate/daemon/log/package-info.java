@@ -1,4 +1,7 @@
-/** Where log lines go: stderr, log file and syslog in corosync's exact formats, written by a thread of their own (spec 50 §7). */
+/**
+ * The log destinations: stderr, log file and syslog, in corosync's exact formats. A separate thread writes to them
+ * (spec 50 §7).
+ */
 @NullMarked
 package org.quorate.daemon.log;
 

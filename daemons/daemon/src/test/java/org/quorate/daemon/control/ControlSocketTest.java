@@ -29,12 +29,12 @@ final class ControlSocketTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // set by JUnit
+    @SuppressWarnings("NullAway.Init") // JUnit sets this field.
     private Path directory;
 
     private final FakeNode node = new FakeNode();
 
-    @SuppressWarnings("NullAway.Init") // set before each test
+    @SuppressWarnings("NullAway.Init") // This field is set before each test.
     private ControlServer server;
 
     @SuppressWarnings("NullAway.Init")
@@ -197,7 +197,7 @@ final class ControlSocketTest {
         try (ControlClient patient = ControlClient.connect(socket(), Duration.ofDays(1))) {
             assertThat(refusal(patient::quorumStatus)).isEqualTo(StatusCode.TIMEOUT);
         }
-        // facts that do not need the node's thread are still told
+        // Queries that do not need the node's thread are still answered.
         assertThat(client.info().pid()).isEqualTo(4711);
         release.add("");
     }
@@ -289,7 +289,7 @@ final class ControlSocketTest {
         }
     }
 
-    /** Writes down what a member hears. */
+    /** Records the events that a member receives. */
     static final class Recorder implements CpgListener {
         private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         private final List<String> all = new ArrayList<>();

@@ -18,7 +18,10 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
-/** A daemon of one node without a network: a thread that does what it is told, and a ring of its own for the groups. */
+/**
+ * A fake single-node daemon without a network. It has a thread that runs the submitted tasks, and a simulated ring for
+ * the groups.
+ */
 final class FakeNode implements ControlBackend, NodeOperations, AutoCloseable {
     private static final int MEMBER_VOTES = 1;
 
@@ -35,7 +38,7 @@ final class FakeNode implements ControlBackend, NodeOperations, AutoCloseable {
     private boolean silentCompletions;
     volatile boolean hanging;
 
-    /** Long enough for a busy machine. */
+    /** A timeout that is long enough for a busy machine. */
     volatile long timeoutMs = 60_000;
 
     volatile @Nullable String lastKill;
@@ -58,7 +61,7 @@ final class FakeNode implements ControlBackend, NodeOperations, AutoCloseable {
         }
     }
 
-    /** Makes room and lets those go on who wait for it. */
+    /** Simulates a token visit: frees queue space and resumes the senders that are waiting for it. */
     private void token() {
         if (room < Integer.MAX_VALUE) {
             room = 100;

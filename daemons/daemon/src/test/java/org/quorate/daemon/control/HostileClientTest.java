@@ -24,18 +24,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.StatusCode;
 
-/** Clients that send nonsense or do not read: they are told or cut off, the others notice nothing. */
+/**
+ * Tests clients that send garbage or do not read. They get an error or are cut off, and other clients are not affected.
+ */
 @Timeout(180)
 final class HostileClientTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // set by JUnit
+    @SuppressWarnings("NullAway.Init") // JUnit sets this field.
     private Path directory;
 
     private final FakeNode node = new FakeNode();
 
-    @SuppressWarnings("NullAway.Init") // set before each test
+    @SuppressWarnings("NullAway.Init") // This field is set before each test.
     private ControlServer server;
 
     @BeforeEach
@@ -198,7 +200,7 @@ final class HostileClientTest {
             assertThat(node.trackers()).isOne();
             try (ControlClient client = ControlClient.connect(socket(), TIMEOUT)) {
                 long deadline = System.nanoTime() + TIMEOUT.toNanos();
-                // some thousand events fill the socket and the outbox
+                // A few thousand events fill the socket and the outbox.
                 while (node.trackers() == 1 && System.nanoTime() < deadline) {
                     for (int i = 0; i < 200; i++) {
                         int votes = i;

@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Order, bounds and accounting of what waits for a client. */
+/** Tests the order, limits and accounting of a client's queued output. */
 final class OutboxTest {
     @Test
     void bytesComeOutInTheOrderTheyWentIn() throws InterruptedException {
