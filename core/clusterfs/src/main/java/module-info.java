@@ -1,4 +1,4 @@
-/** The cluster file system: the tree of configuration files that is the same on every node (spec 60). */
+/** The cluster file system: the tree of configuration files that is replicated to every node (spec 60). */
 module org.quorate.clusterfs {
     requires transitive org.quorate.base;
     requires static transitive org.jspecify;

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What was recorded of the original: resources of this package. */
+/** Loads the test vectors recorded from pmxcfs, which are resources of this package. */
 public final class Vectors {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -33,7 +33,7 @@ public final class Vectors {
         return parse(text(name));
     }
 
-    /** One document a line. */
+    /** Parses a resource with one JSON document per line. */
     public static List<JsonNode> lines(String name) {
         return text(name).lines().map(Vectors::parse).toList();
     }

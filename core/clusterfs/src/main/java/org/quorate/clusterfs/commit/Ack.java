@@ -3,11 +3,13 @@ package org.quorate.clusterfs.commit;
 import org.quorate.clusterfs.message.Decoded;
 
 /**
- * A member's statement of what it has stored in the present term. One acknowledgement covers all changes up to its position.
+ * A member's acknowledgement of what it has stored in the current term. One acknowledgement covers all changes up to
+ * its position.
  *
  * @param received the position of the last change in the sender's log
  * @param hash the hash of that log
- * @param confirmed the position up to which the sender knows that a majority has the same changes; at most {@code received}
+ * @param confirmed the position up to which the sender knows that a majority has the same changes; at most
+ *     {@code received}
  */
 public record Ack(long received, long hash, long confirmed) {
 

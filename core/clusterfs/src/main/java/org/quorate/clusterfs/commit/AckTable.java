@@ -19,13 +19,17 @@ public final class AckTable {
     private final Set<ProcessId> heard = new HashSet<>();
     private final Predicate<List<ProcessId>> isInEveryQuorum;
 
-    /** @param isInEveryQuorum whether every possible quorum has the node of one of the given members in it */
+    /**
+     * Creates a table in which no member has acknowledged anything.
+     *
+     * @param isInEveryQuorum tests whether every possible quorum includes the node of at least one of the given members
+     */
     public AckTable(Collection<ProcessId> members, Predicate<List<ProcessId>> isInEveryQuorum) {
         members.forEach(member -> acks.put(member, NOTHING));
         this.isInEveryQuorum = isInEveryQuorum;
     }
 
-    /** Notes an acknowledgement. That of a process which is no member counts for nothing. */
+    /** Records an acknowledgement. An acknowledgement from a process that is not a member is ignored. */
     public void put(ProcessId member, Ack ack) {
         acks.replace(member, ack);
         heard.add(member);
@@ -60,7 +64,10 @@ public final class AckTable {
         return ofMajority(Ack::confirmed, Math.max(known, receivedByAll()));
     }
 
-    /** Returns what {@link #committed} will return once a member's acknowledgement is noted. The table stays as it is. */
+    /**
+     * Returns what {@link #committed} would return after recording a member's acknowledgement. The table is left
+     * unchanged.
+     */
     public long committedWith(ProcessId member, Ack ack, long known) {
         Ack noted = acks.replace(member, ack);
         long position = committed(known);
@@ -79,7 +86,7 @@ public final class AckTable {
         return best;
     }
 
-    /** Returns the members that have not acknowledged a position, ascending. */
+    /** Returns the members that have not acknowledged a position, in ascending order. */
     public List<ProcessId> lacking(long position) {
         return members(ack -> ack.received() < position);
     }

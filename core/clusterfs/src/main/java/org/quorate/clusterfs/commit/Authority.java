@@ -1,6 +1,8 @@
 package org.quorate.clusterfs.commit;
 
-/** The right by which a group may write, from the weakest to the strongest. The ordinals are on the wire. */
+/**
+ * The grounds on which a group may write, from the weakest to the strongest. The ordinals are part of the wire format.
+ */
 public enum Authority {
     /** The group may not write. */
     NONE,

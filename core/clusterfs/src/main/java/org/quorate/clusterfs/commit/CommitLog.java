@@ -9,16 +9,17 @@ import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 
 /**
- * The commit log of this node's tree. Each method that changes it returns when the change would survive a kill of the process. One thread
- * owns it.
+ * The commit log of this node's tree. Each method that changes the log returns only when the change would survive a
+ * kill of the process. The log is confined to one thread.
  *
- * <p>If a method throws {@link StoreException}, the log in memory is still right, but the caller must not tell others of it.
+ * <p>If a method throws {@link StoreException}, the log in memory is still correct, but the caller must not report its
+ * state to other members.
  */
 public final class CommitLog {
     /** The file is rewritten when this many bytes have been appended to it. */
     private static final int COMPACT_AFTER_BYTES = 4 << 20;
 
-    /** With so many pending changes, or so many bytes in them, new changes wait on the nodes that make them. */
+    /** When this many changes or this many bytes are pending, new changes are held back on the nodes that make them. */
     private static final int MOST_PENDING = 1024;
 
     private static final int MOST_PENDING_BYTES = 16 << 20;
@@ -51,7 +52,7 @@ public final class CommitLog {
     /**
      * Reads the log that belongs to a tree which has just been loaded. Nothing is written yet.
      *
-     * @throws StoreException if the file is there and cannot be read
+     * @throws StoreException if the file exists and cannot be read
      */
     public static CommitLog open(Tree tree, LogStorage storage) throws StoreException {
         CommitLog log = new CommitLog(tree, storage);
@@ -101,14 +102,18 @@ public final class CommitLog {
         return applied + pending.size();
     }
 
-    /** @param position from {@link #applied} to {@link #end} */
+    /**
+     * Returns the hash of the log up to a position.
+     *
+     * @param position from {@link #applied} to {@link #end}
+     */
     public long hashAt(long position) {
         return position == applied
                 ? hash
                 : pending.get((int) (position - applied - 1)).hash();
     }
 
-    /** Returns the acknowledgement of all that the log has. */
+    /** Returns an acknowledgement of everything in the log. */
     public Ack ack() {
         return new Ack(end(), hashAt(end()), confirmed);
     }
@@ -118,7 +123,7 @@ public final class CommitLog {
         return pending.getFirst().proposal();
     }
 
-    /** Returns null if the tree is not known to have been changed without a majority. */
+    /** Returns the tree's fork, or null if the tree is not known to have been changed without a majority. */
     public @Nullable Fork fork() {
         return fork;
     }
@@ -139,7 +144,7 @@ public final class CommitLog {
         write(LogRecords.received(proposal));
     }
 
-    /** Notes that a majority has the log up to a position, which is at most {@link #end}. */
+    /** Records that a majority has the log up to a position, which is at most {@link #end}. */
     public void confirm(long position) throws StoreException {
         if (position > confirmed) {
             confirmed = position;
@@ -147,7 +152,7 @@ public final class CommitLog {
         }
     }
 
-    /** Notes that the first pending change has been applied to the tree. */
+    /** Records that the first pending change has been applied to the tree. */
     public void markApplied() throws StoreException {
         Pending first = pending.removeFirst();
         pendingBytes -= first.proposal().message().body().length;
@@ -156,13 +161,16 @@ public final class CommitLog {
         write(LogRecords.applied(treeVersion()));
     }
 
-    /** Notes the log that will hold once the leader's tree has replaced this one, in case the process is killed before {@link #adopt}. */
+    /**
+     * Stores the log that will be valid once the leader's tree has replaced this one, in case the process is killed
+     * before {@link #adopt}.
+     */
     public void prepareTakeover(LogState next) throws StoreException {
         ensureStored();
         append(LogRecords.takeover(next), false);
     }
 
-    /** Replaces the whole log by one that belongs to the present tree. */
+    /** Replaces the whole log with one that belongs to the current tree. */
     public void adopt(LogState next) throws StoreException {
         // A forced fork decides which tree wins, so its beginning and its end must survive a power failure.
         isFileCurrent &= Objects.equals(fork, next.fork()) || !(isForced(fork) || isForced(next.fork()));
@@ -181,8 +189,8 @@ public final class CommitLog {
     }
 
     /**
-     * Is called about once a second, and syncs the file if a change has been pending since the last call. Other changes reach the tree's
-     * journal at once, which is synced by itself.
+     * Syncs the file if a change has been pending since the last call. The caller runs this about once a second.
+     * Changes that do not stall reach the tree's write-ahead log at once, and that log is synced separately.
      */
     public void syncIfStalled() throws StoreException {
         long oldest =
@@ -222,7 +230,7 @@ public final class CommitLog {
         }
     }
 
-    /** Stores a change that this object has made already. */
+    /** Stores a change that has already been made in memory. */
     private void write(byte[] record) throws StoreException {
         isFileCurrent &= appendedBytes < COMPACT_AFTER_BYTES + pendingBytes;
         if (isFileCurrent) {

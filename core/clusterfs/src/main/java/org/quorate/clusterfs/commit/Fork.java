@@ -3,24 +3,25 @@ package org.quorate.clusterfs.commit;
 import java.util.List;
 
 /**
- * The last point from which a tree was changed without a majority of the nodes, so that other nodes may have continued it differently.
+ * The last point from which a tree was changed without a majority of the nodes, so that other nodes may have continued
+ * it differently.
  *
  * @param id distinguishes the forks of two partitions that begin at the same version
- * @param base the last version of the tree before the fork, unsigned; of an accepted fork, its last version
+ * @param base the last version of the tree before the fork, unsigned; for an accepted fork, the fork's last version
  * @param term the number of the log's term at the base
- * @param inherited the hashes of the commit log at the base and after each change that was pending then. The fork includes these changes,
- *     so it lacks nothing of a node whose log ends with one of the hashes
+ * @param inherited the hashes of the commit log at the base and after each change that was pending then. The fork
+ *     includes these changes, so it has everything that a node has whose log ends with one of the hashes
  * @param confirmed how many of those pending changes were confirmed, so that a quorum may have committed them
  */
 public record Fork(long id, Kind kind, long base, long term, List<Long> inherited, int confirmed) {
 
-    /** Who has made the changes since the base. The ordinals are on the wire. */
+    /** Who has made the changes since the base. The ordinals are part of the wire format. */
     public enum Kind {
         /** A real quorum without a majority of running file systems. */
         QUORUM,
         /** A node in local mode, or a partition with lowered expected votes. */
         FORCED,
-        /** It began as a forced one, and a real quorum has continued it. */
+        /** The fork began as a forced fork, and a real quorum has continued it. */
         FORCED_THEN_QUORUM,
         /** A majority has taken the tree over. The fork is remembered so that nodes which were part of it are recognized. */
         ACCEPTED

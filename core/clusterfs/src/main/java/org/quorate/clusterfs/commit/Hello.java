@@ -8,11 +8,12 @@ import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.ProcessId;
 
 /**
- * What a member sends before its state in each exchange. The message also tells the others that its sender acknowledges changes.
+ * The message that a member sends before its state in each state exchange. It also announces that the sender
+ * acknowledges changes.
  *
- * @param authority the right by which the group may write, in the sender's view
+ * @param authority the grounds on which the group may write, in the sender's view
  * @param promised the highest term number in which the sender has agreed to take part
- * @param logged for each member, the count of its last message that the sender has put into its log
+ * @param logged for each member, the sequence number of its last message that the sender has put into its log
  */
 public record Hello(Authority authority, long promised, LogState log, Map<ProcessId, Long> logged) {
 

@@ -14,7 +14,10 @@ import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.OperationBody;
 import org.quorate.clusterfs.message.ProcessId;
 
-/** The encoding of the commit log's parts, on the wire and on the disk (spec 60 §4.9). All numbers are little-endian. */
+/**
+ * Encodes and decodes the parts of the commit log, on the wire and on disk (spec 60 §4.9). All numbers are
+ * little-endian.
+ */
 final class LogCodec {
 
     private LogCodec() {}
@@ -29,7 +32,7 @@ final class LogCodec {
             return this;
         }
 
-        @SuppressWarnings("EnumOrdinal") // these enums say that their ordinals are on the wire
+        @SuppressWarnings("EnumOrdinal") // These enums document that their ordinals are part of the wire format.
         Writer constant(Enum<?> value) {
             return u8(value.ordinal());
         }
@@ -102,7 +105,7 @@ final class LogCodec {
         in.get(bytes);
         if (!(Message.decode(bytes).orThrow() instanceof Message.Normal message)
                 || !OperationBody.isSubtype(message.subtype())) {
-            throw new IllegalArgumentException("a pending message is no change");
+            throw new IllegalArgumentException("a pending message is not a file system operation");
         }
         // A change that cannot be applied must not get into a log, because it would be carried from term to term.
         var _ = OperationBody.decode(message.subtype(), message.body()).orThrow();
@@ -138,7 +141,7 @@ final class LogCodec {
     static <T extends Enum<T>> T constant(ByteBuffer in, T[] constants) {
         int ordinal = Byte.toUnsignedInt(in.get());
         if (ordinal >= constants.length) {
-            throw new IllegalArgumentException("there is no %s %d"
+            throw new IllegalArgumentException("unknown %s value %d"
                     .formatted(constants[0].getDeclaringClass().getSimpleName(), ordinal));
         }
         return constants[ordinal];
@@ -152,7 +155,7 @@ final class LogCodec {
         return list;
     }
 
-    /** Each counted item takes at least one byte, which bounds what is allocated. */
+    /** Reads an item count. Each item takes at least one byte, which bounds what is allocated. */
     private static int count(ByteBuffer in) {
         int count = in.getInt();
         if (count < 0 || count > in.remaining()) {

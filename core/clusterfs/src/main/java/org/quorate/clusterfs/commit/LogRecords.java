@@ -11,7 +11,7 @@ import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.message.Decoded;
 
 /**
- * The records in the file of a commit log, and what a start makes of them.
+ * Encodes the records in a commit log file, and rebuilds the log from them at startup.
  *
  * <pre>
  * off size
@@ -27,7 +27,7 @@ final class LogRecords {
     /** The promised term and the whole log. The file begins with such a record. */
     private static final int STATE = 1;
 
-    /** The log that holds if the leader's tree, which is about to be stored, has been stored. */
+    /** The log that is valid if the leader's tree, which is about to be stored, was in fact stored. */
     private static final int TAKEOVER = 2;
 
     private static final int PROMISED = 3;
@@ -86,7 +86,7 @@ final class LogRecords {
         return (int) crc.getValue();
     }
 
-    /** Reads a file up to its first damaged record. A record that a kill has torn was never acknowledged. */
+    /** Reads a file up to its first damaged record. A record that was torn by a kill was never acknowledged. */
     LogRecords(byte[] file) {
         int offset = 0;
         while (file.length - offset > HEADER) {
@@ -141,8 +141,9 @@ final class LogRecords {
     }
 
     /**
-     * Returns the log that belongs to the stored tree. The tree is written before the record that says so, and a kill may have come between
-     * the two. Any other difference means that another program or a power failure has changed the tree; then no change is pending.
+     * Returns the log that belongs to the stored tree. The tree is written before the record that reports the write,
+     * and the process may have been killed between the two. Any other difference means that another program or a power
+     * failure has changed the tree; in that case no change is pending.
      */
     LogState stateFor(TreeVersion stored) {
         LogState first = base;
@@ -164,8 +165,9 @@ final class LogRecords {
     }
 
     /**
-     * A fork lasts through changes in local mode, whose writer is 0, and through a power failure. It ends if another release has used the
-     * tree in a cluster, because nothing is known of the quorum there.
+     * Returns the fork if it still applies to the stored tree. A fork survives changes in local mode, whose writer is
+     * 0, and a power failure. It ends if another release has used the tree in a cluster, because nothing is known about
+     * the quorum there.
      */
     private @Nullable Fork forkOf(@Nullable Fork fork, TreeVersion stored) {
         boolean isStillForked = fork != null

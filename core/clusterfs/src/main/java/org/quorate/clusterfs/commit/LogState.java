@@ -7,12 +7,15 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.journal.TreeVersion;
 
 /**
- * A commit log at one moment, as members show it to each other and as it is stored. Positions count the changes of a term from 1.
+ * A snapshot of a commit log, as members send it to each other and as it is stored. Positions count the changes of a
+ * term from 1.
  *
  * @param term the term in which the log was last extended
  * @param applied the position of the last change that was applied to the tree
- * @param hash the hash of all changes up to that position; {@link #UNKNOWN_HASH} if the tree was changed without the log
- * @param confirmed the position up to which this node knows that a majority has the same changes; at least {@code applied}
+ * @param hash the hash of all changes up to that position; {@link #UNKNOWN_HASH} if the tree was changed without the
+ *     log
+ * @param confirmed the position up to which this node knows that a majority has the same changes; at least
+ *     {@code applied}
  * @param pending the changes after {@code applied}, in order
  * @param tree the state of the tree to which the pending changes belong
  * @param fork null if the tree is not known to have been changed without a majority
@@ -26,7 +29,7 @@ public record LogState(
         TreeVersion tree,
         @Nullable Fork fork) {
 
-    /** No two logs match by this hash. */
+    /** The placeholder for an unknown hash. Two logs that both have it are not considered equal. */
     public static final long UNKNOWN_HASH = 0;
 
     /**
@@ -36,7 +39,7 @@ public record LogState(
      * @param isOfMajority whether the group had {@link Authority#MAJORITY}
      */
     public record Term(long number, boolean isOfMajority) {
-        /** The tree was not written through the log. */
+        /** The term of a tree that was not written through the log. */
         public static final Term NONE = new Term(0, false);
     }
 
@@ -62,7 +65,7 @@ public record LogState(
     /**
      * Returns the fork that the tree has in a group with this authority.
      *
-     * @param id for a fork that begins now
+     * @param id the ID to use if a fork begins now
      */
     public @Nullable Fork forkUnder(Authority authority, long id) {
         Fork open = openFork();

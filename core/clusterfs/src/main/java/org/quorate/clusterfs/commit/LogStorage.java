@@ -2,10 +2,10 @@ package org.quorate.clusterfs.commit;
 
 import org.quorate.clusterfs.tree.StoreException;
 
-/** The file of a commit log. What a call has written survives the end of the process. */
+/** The file that holds a commit log. Data written by a call survives the end of the process. */
 public interface LogStorage {
 
-    /** Keeps nothing: for tests without a disk. */
+    /** A storage that discards everything, for tests without a disk. */
     LogStorage NONE = new LogStorage() {
         @Override
         public byte[] read() {
@@ -23,14 +23,14 @@ public interface LogStorage {
         }
     };
 
-    /** Returns the whole content; no bytes if there is no file. */
+    /** Returns the whole content, or an empty array if there is no file. */
     byte[] read() throws StoreException;
 
     /** Replaces the content atomically. The new content survives a power failure. */
     void replace(byte[] content) throws StoreException;
 
     /**
-     * Appends to the content that {@link #replace} gave the file. After a failure a part of the record may be there.
+     * Appends to the content that {@link #replace} wrote. After a failure the file may contain part of the record.
      *
      * @param isDurable whether the record must survive a power failure
      */

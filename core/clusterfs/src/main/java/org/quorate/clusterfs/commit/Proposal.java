@@ -15,7 +15,9 @@ import org.quorate.clusterfs.tree.Tree;
  */
 public record Proposal(ProcessId sender, Message.Normal message) {
 
-    /** Returns the operation to apply to the tree now. An atomic append gets the present end of its file as its offset. */
+    /**
+     * Returns the operation to apply to the tree now. An atomic append gets the current end of its file as its offset.
+     */
     public Operation operation(Tree tree) {
         Operation operation =
                 OperationBody.decode(message.subtype(), message.body()).orThrow();
@@ -41,8 +43,8 @@ public record Proposal(ProcessId sender, Message.Normal message) {
     }
 
     /**
-     * Returns the hash of a log that has the hash {@code before} and then gets this change. It detects accidents only: the members of the
-     * group trust each other.
+     * Returns the hash of a log that has the hash {@code before} once this change is appended. The hash detects only
+     * accidental differences, because the members of the group trust each other.
      */
     long hashAfter(long before) {
         CRC32C body = new CRC32C();
@@ -53,7 +55,7 @@ public record Proposal(ProcessId sender, Message.Normal message) {
         return mix(hash, message.subtype());
     }
 
-    /** This is the finalizer of SplitMix64. */
+    /** Mixes a value into a hash with the finalizer of SplitMix64. */
     private static long mix(long hash, long value) {
         long mixed = (hash ^ value) + 0x9E3779B97F4A7C15L;
         mixed = (mixed ^ mixed >>> 30) * 0xBF58476D1CE4E5B9L;

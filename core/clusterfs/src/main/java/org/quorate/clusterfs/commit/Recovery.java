@@ -9,18 +9,19 @@ import java.util.stream.Stream;
 import org.quorate.clusterfs.journal.TreeVersion;
 
 /**
- * What the members of a new group conclude from their commit logs: whose tree may not lead, and which pending changes are carried over.
- * Every member computes the same.
+ * Decides from the commit logs of a new group's members whose tree must not lead, and which pending changes are carried
+ * over. Every member computes the same result.
  */
 public final class Recovery {
-    /** This is the order in which pmxcfs chooses a leader (spec 60 §4.6). */
+    /** The order in which pmxcfs chooses a leader (spec 60 §4.6). */
     private static final Comparator<TreeVersion> NEWER = Comparator.comparing(
                     TreeVersion::version, Long::compareUnsigned)
             .thenComparing(TreeVersion::mtime, Integer::compareUnsigned);
 
     /**
-     * A log with nothing pending has nothing to protect, whatever its term. Of the logs of one term each has all that every member
-     * acknowledged, and the one that is confirmed furthest has all that a majority confirmed.
+     * Orders logs by completeness. A log with nothing pending has nothing to protect, whatever its term. Within one
+     * term, every log has all changes that every member acknowledged, and the log that is confirmed furthest has all
+     * changes that a majority confirmed.
      */
     private static final Comparator<LogState> MORE_COMPLETE = Comparator.comparing(
                     (LogState log) -> !log.pending().isEmpty())
@@ -32,8 +33,10 @@ public final class Recovery {
     private final List<LogState> withoutLog;
 
     /**
-     * @param logs of the members that have a commit log, ascending by member; at least one
-     * @param others the trees of the members that have none
+     * Creates the recovery for one state exchange.
+     *
+     * @param logs the logs of the members that have one, in ascending order of member; at least one
+     * @param others the trees of the members that have no commit log
      */
     public Recovery(List<LogState> logs, Collection<TreeVersion> others) {
         this.logs = List.copyOf(logs);
@@ -59,7 +62,7 @@ public final class Recovery {
             return outranks(theirs, fork);
         }
         // An absent node may have committed a pending change. If the fork's node was in that term and lacks the change,
-        // only by confirmation.
+        // the change can have been committed only if it was confirmed.
         int pending = other.term().number() > fork.term()
                 ? other.pending().size()
                 : (int) (other.confirmed() - other.applied());
@@ -68,7 +71,7 @@ public final class Recovery {
                 && !fork.inherits(other.hashes().get(pending));
     }
 
-    /** Of two forced trees, the one with the later write of a real quorum counts for more. */
+    /** Returns whether one forced tree outranks another. The tree with the later write by a real quorum wins. */
     private static boolean outranks(Fork one, Fork other) {
         int byBase = Long.compareUnsigned(one.lastOfQuorum(), other.lastOfQuorum());
         if (byBase != 0) {
@@ -81,8 +84,9 @@ public final class Recovery {
     }
 
     /**
-     * Returns the version up to which a member has to apply its pending changes, because the best tree has some of them and its log does not
-     * say which. That is so after a power failure of the node with that tree. Returns empty in all other cases.
+     * Returns the version up to which a member has to apply its pending changes, because the best tree includes some of
+     * them and its log does not say which. This happens after a power failure of the node with that tree. The result is
+     * empty in all other cases.
      */
     public OptionalLong catchUp(LogState log) {
         LogState best = best().orElse(log);
@@ -120,8 +124,8 @@ public final class Recovery {
     public LogState continuing(LogState leader) {
         List<LogState> candidates =
                 logs.stream().flatMap(log -> rebased(log, leader).stream()).toList();
-        // The members of a majority's term began with all that earlier majorities had committed. What else is pending
-        // of those is obsolete.
+        // The members of a majority's term began with everything that earlier majorities had committed. Any other
+        // change still pending from those earlier terms is obsolete.
         long latestMajority = candidates.stream()
                 .map(LogState::term)
                 .filter(LogState.Term::isOfMajority)
@@ -135,7 +139,7 @@ public final class Recovery {
                 .withFork(leader.fork());
     }
 
-    /** Returns what a log has beyond the leader's tree; empty if it does not reach that tree. */
+    /** Returns the part of a log that goes beyond the leader's tree, or empty if the log does not reach that tree. */
     private static Optional<LogState> rebased(LogState log, LogState leader) {
         if (log.tree().equals(leader.tree())) {
             return Optional.of(log);

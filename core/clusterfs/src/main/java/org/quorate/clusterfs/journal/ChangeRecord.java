@@ -8,18 +8,21 @@ import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * One change of the tree as the journal keeps it: enough to do it again, and enough to tell later what was before.
+ * One change of the tree as the write-ahead log stores it. It holds enough to replay the change and to reconstruct
+ * earlier file versions.
  *
- * <p>It says what became of the entries, not which operation did it, so that neither a later program with other rules nor a change
- * that is none of the operations (an exchange of states) comes to another tree.
+ * <p>The record describes the resulting entries, not the operation. Replay therefore gives the same tree under a later
+ * release with different rules, and also works for a change that is not an operation (a state exchange).
  *
  * @param tree the root after the change
- * @param rootType type of the version row
- * @param isExchange whether the tree was taken from a leader: the data base had it first, and contents are not repeated here
- * @param isFlush whether it is no change, but notes that the data base has everything up to here
- * @param images what is about to be changed, replaced or removed for the first time in this segment
- * @param removed entries that go
- * @param written entries that come or change
+ * @param rootType the type of the version row
+ * @param isExchange whether the tree was received from a leader; the database was then written first, and file contents
+ *     are not repeated here
+ * @param isFlush whether this is not a change but a flush marker, which says that the database has everything up to
+ *     here
+ * @param images the files that are about to be changed, replaced or removed for the first time in this segment
+ * @param removed the entries that are removed
+ * @param written the entries that are created or changed
  */
 public record ChangeRecord(
         TreeVersion tree,
@@ -35,30 +38,30 @@ public record ChangeRecord(
         written = List.copyOf(written);
     }
 
-    /** The note that the data base has everything up to a state. */
+    /** Returns a flush marker, which says that the database has everything up to the given version. */
     static ChangeRecord flushed(TreeVersion tree, EntryType rootType) {
         return new ChangeRecord(tree, rootType, false, true, List.of(), List.of(), List.of());
     }
 
     /**
-     * A file before the change.
+     * A file as it was before the change.
      *
-     * @param content not to be changed
+     * @param content must not be modified
      */
     public record Image(long inode, TreePath path, long version, int writer, int mtime, byte[] content) {}
 
-    /** An entry that goes; {@code size} is that of its content in bytes. */
+    /** A removed entry; {@code size} is the size of its content in bytes. */
     public record Removed(long inode, TreePath path, EntryType type, int size) {}
 
     /**
-     * An entry after the change.
+     * An entry as it is after the change.
      *
      * @param before its version before the change; 0 if it is new
-     * @param from where it was before; null if it is new or stays where it is
-     * @param directory path of the directory it is in
-     * @param size of its content in bytes, after the change
-     * @param content what was done to its content; null if it stays. Of an exchange, null if it is another one, which is not
-     *     repeated here
+     * @param from its previous path; null if it is new or has not moved
+     * @param directory the path of its parent directory
+     * @param size the size of its content after the change, in bytes
+     * @param content the edit to its content, or null if the content is unchanged. In a state exchange, null means
+     *     instead that the content differs and is not repeated here
      */
     public record Written(
             long inode,

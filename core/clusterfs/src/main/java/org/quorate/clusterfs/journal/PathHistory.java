@@ -14,59 +14,59 @@ import org.quorate.clusterfs.tree.EntryType;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** What was at a path, version by version, as far back as segments tell. */
+/** Reconstructs the file versions of one path from the segments of the write-ahead log, as far back as they reach. */
 public final class PathHistory {
-    /** What made a version. */
+    /** The kind of change that produced a version. */
     public enum Kind {
-        /** Not known: what made it is not kept, or another program did. */
+        /** The change is unknown: its record is no longer kept, or another program made it. */
         UNRECORDED,
         CREATED,
         WRITTEN,
-        /** Something from another path took its place. */
+        /** An entry from another path was renamed to this path. */
         RENAMED,
-        /** Its time was set, or it was written with the same content. */
+        /** The mtime was set, or the file was rewritten with the same content. */
         TOUCHED,
-        /** It went to another path. */
+        /** The entry was renamed to another path. */
         MOVED,
         DELETED,
-        /** Taken over from the leader of an exchange of states. */
+        /** The entry was received from the leader of a state exchange. */
         RECEIVED;
 
-        /** For example {@code "created"}. */
+        /** Returns the name in lower case, for example {@code "created"}. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Whether nothing is at the path afterwards. */
+        /** Returns whether the path no longer exists after the change. */
         public boolean isGone() {
             return this == MOVED || this == DELETED;
         }
     }
 
     /**
-     * A version.
+     * One version of a path.
      *
-     * @param version of the tree, unsigned
-     * @param mtime seconds since 1970 by the clock of who made it, unsigned
-     * @param writer nodeid, unsigned; 0 for a node by itself
-     * @param size of the content in bytes; of what has gone, what it was before
-     * @param other where it was before, or where it went; empty for all but a rename
+     * @param version the version of the tree, unsigned
+     * @param mtime seconds since 1970 by the writer's clock, unsigned
+     * @param writer the node ID, unsigned; 0 for a node in local mode
+     * @param size the size of the content in bytes; for a removed entry, its last size
+     * @param other the other path of a rename; empty for any other change
      */
     public record Version(
             long version, int mtime, int writer, Kind kind, boolean isDirectory, int size, String other, long inode) {}
 
     private final List<FileName> path;
     private final List<Version> versions = new ArrayList<>();
-    /** Positions in {@link #versions} whose content is wanted. */
+    /** The positions in {@link #versions} whose content was requested. */
     private final Set<Integer> wanted;
 
     private final Map<Integer, byte[]> contents = new TreeMap<>();
-    /** Wanted versions whose content is that of the next image of their inode. */
+    /** Requested versions, by inode, whose content will be supplied by the inode's next before-image. */
     private final Map<Long, List<Integer>> open = new HashMap<>();
 
     private final Set<Long> inodes = new HashSet<>();
     private final Map<Long, byte[]> current = new HashMap<>();
-    /** Of inodes that are looked at. */
+    /** The latest version seen of each inode. */
     private final Map<Long, Long> lastVersions = new HashMap<>();
 
     private PathHistory(TreePath path, Set<Integer> wanted) {
@@ -75,9 +75,9 @@ public final class PathHistory {
     }
 
     /**
-     * All that is known of a path.
+     * Returns all known versions of a path.
      *
-     * @param segments oldest first; with damaged or missing ones in between, what they told is missing
+     * @param segments oldest first; the versions recorded in damaged or missing segments are left out
      */
     public static List<Version> versions(List<Segment> segments, TreePath path) {
         PathHistory history = new PathHistory(path, Set.of());
@@ -85,19 +85,19 @@ public final class PathHistory {
         return history.versions;
     }
 
-    /** The tree as it is now. */
+    /** Gives access to the current tree. */
     @FunctionalInterface
     public interface Present {
-        /** The content of an inode if it is still at that version; else null. */
+        /** Returns the content of an inode if it is still at that version, or null otherwise. */
         byte @Nullable [] content(long inode, long version);
     }
 
     /**
-     * The content at one of {@link #versions}.
+     * Returns the content of one of the {@link #versions}.
      *
-     * @param position in that list
-     * @param present of the tree after the last segment
-     * @return null if it is not known
+     * @param position the index in that list
+     * @param present the tree after the last segment
+     * @return null if the content is unknown
      */
     public static byte @Nullable [] content(List<Segment> segments, TreePath path, int position, Present present) {
         PathHistory first = new PathHistory(path, Set.of());
@@ -134,13 +134,16 @@ public final class PathHistory {
         }
     }
 
-    /** An exchange is done before the segment that notes it begins. */
+    /**
+     * Returns whether the first record is a state exchange. An exchange is applied before the segment that records it
+     * begins.
+     */
     private static boolean beginsWithExchange(Segment segment) {
         return !segment.records().isEmpty()
                 && segment.records().getFirst().change().isExchange();
     }
 
-    /** What comes next need not follow from what came before. */
+    /** Discards the tracked contents, because the next record may not follow from the previous one. */
     private void forget() {
         current.clear();
         open.clear();
@@ -240,7 +243,7 @@ public final class PathHistory {
                 tree.version(), tree.mtime(), tree.writer(), kind, type == EntryType.DIRECTORY, size, other, inode);
     }
 
-    /** Follows the content of an inode that is looked at; whether it becomes another one. */
+    /** Tracks the content of an inode of interest, and returns whether the content changes. */
     private boolean changeContent(ChangeRecord change, ChangeRecord.Written written) {
         ContentChange content = written.content();
         if (change.isExchange()) {

@@ -16,11 +16,11 @@ import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * A record as bytes, numbers big-endian, texts and contents with their length in front (u32).
+ * Encodes and decodes a change record. Numbers are big-endian; texts and contents are prefixed with their length (u32).
  *
  * <pre>
  * u64 version  u32 writer  u32 mtime   of the root after the change
- * u8  type of the version row          u8 flags: 1 exchange, 2 the data base has all up to here
+ * u8  type of the version row          u8 flags: 1 exchange, 2 flush marker
  * u32 count, each: u64 inode  path  u64 version  u32 writer  u32 mtime  content          before the change
  * u32 count, each: u64 inode  path  u8 type  u32 size                                    removed
  * u32 count, each: u64 inode  u64 parent  u64 version  u32 writer  u32 mtime  u8 type    written
@@ -121,7 +121,7 @@ final class RecordCodec {
             return in.available() == 0
                     ? Decoded.of(new ChangeRecord(
                             tree, rootType, (flags & EXCHANGE) != 0, (flags & FLUSH) != 0, images, removed, written))
-                    : Decoded.malformed(in.available() + " bytes behind its end");
+                    : Decoded.malformed(in.available() + " trailing bytes after the record");
         } catch (IOException shorter) {
             return Decoded.malformed(String.valueOf(shorter.getMessage()));
         }
@@ -163,7 +163,7 @@ final class RecordCodec {
     private static byte[] bytes(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > in.available()) {
-            throw new IOException("a length of %s where %d bytes are left"
+            throw new IOException("a length of %s exceeds the %d remaining bytes"
                     .formatted(Integer.toUnsignedString(length), in.available()));
         }
         return in.readNBytes(length);

@@ -14,21 +14,27 @@ import org.quorate.clusterfs.tree.EntryType;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Makes records of changes: knows the entries as they are, and which contents the present segment can tell already. */
+/**
+ * Builds the {@link ChangeRecord} for each change. It tracks the current entries, and which file contents can already
+ * be reconstructed from the current segment.
+ */
 public final class Recorder {
-    /** An exchange may replace the whole tree: beyond this, contents before it are not kept. */
+    /**
+     * The maximum size of the before-images in one record, in bytes. A state exchange may replace the whole tree;
+     * previous contents beyond this limit are not kept.
+     */
     private static final int MOST_IMAGES = 8 << 20;
 
     private final Map<Long, Entry> entries = new HashMap<>();
-    /** Inodes whose content the segment tells, from here on and before. */
+    /** The inodes whose content can be reconstructed from the current segment. */
     private final Set<Long> told = new HashSet<>();
 
-    /** Begins with a tree. */
+    /** Starts with the entries of a tree. */
     public Recorder(Iterable<Entry> tree) {
         tree.forEach(entry -> entries.put(entry.inode(), entry));
     }
 
-    /** An entry as it is; null if there is none. */
+    /** Returns the current entry for an inode, or null if there is none. */
     public @Nullable Entry entry(long inode) {
         return entries.get(inode);
     }
@@ -37,12 +43,12 @@ public final class Recorder {
         return TreeVersion.of(entry(Entry.ROOT_INODE));
     }
 
-    /** A segment begins that can tell nothing yet. */
+    /** Starts a new segment, from which no content can be reconstructed yet. */
     public void segmentBegins() {
         told.clear();
     }
 
-    /** A segment goes on that has these records. */
+    /** Resumes an existing segment that has these records. */
     public void segmentGoesOn(List<Segment.Placed> records) {
         told.clear();
         for (Segment.Placed placed : records) {
@@ -50,12 +56,12 @@ public final class Recorder {
         }
     }
 
-    /** The note that the data base has everything up to now. */
+    /** Returns a flush marker, which says that the database has all changes so far. */
     public ChangeRecord flushed(EntryType rootType) {
         return ChangeRecord.flushed(tree(), rootType);
     }
 
-    /** The record of a change that is about to be made. */
+    /** Returns the record of a change that is about to be made. */
     public ChangeRecord record(Change change, boolean isExchange) {
         Map<Long, Entry> written = new HashMap<>();
         change.written().forEach(entry -> written.put(entry.inode(), entry));
@@ -105,7 +111,7 @@ public final class Recorder {
                 content);
     }
 
-    /** Adds what a file was, if the segment cannot tell it yet; how many bytes that is. */
+    /** Adds a file's before-image unless the segment already has its content, and returns the number of bytes added. */
     private int addImage(List<ChangeRecord.Image> images, Entry before, long already) {
         if (before.isDirectory() || told.contains(before.inode()) || already + before.size() > MOST_IMAGES) {
             return 0;
@@ -116,7 +122,7 @@ public final class Recorder {
         return content.length;
     }
 
-    /** The change is made and recorded. */
+    /** Updates the tracked entries after a change has been made and recorded. */
     public void made(Change change, ChangeRecord record) {
         change.deleted().forEach(entries::remove);
         change.written().forEach(entry -> entries.put(entry.inode(), entry));

@@ -12,30 +12,35 @@ import org.quorate.clusterfs.tree.EntryType;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.Row;
 
-/** What a start makes of the newest segment: the changes that the data base does not have yet, if it is one of their past. */
+/**
+ * Replays the newest segment of the write-ahead log at startup. It applies the changes that the database lacks,
+ * provided that the database is at a version that the segment passes through.
+ */
 public final class Replay {
     private static final FileName VERSION_ROW = FileName.of("__version__");
     private static final byte[] NOTHING = {};
 
-    /** What came of it. */
+    /** The result of a replay. */
     public sealed interface Outcome {}
 
     /**
-     * The rows are those of the tree after the last record.
+     * The replay succeeded, and the rows are those of the tree after the last record.
      *
-     * @param touched inodes whose rows the data base does not have so
-     * @param changes how many changes were done again
-     * @param end where the segment may go on; what is behind was never acknowledged, or was lost with the machine's power
-     * @param lostPower how many bytes of records are behind that, because some in between are missing; 0 if none
+     * @param touched the inodes whose rows differ from those in the database
+     * @param changes the number of replayed changes
+     * @param end the offset at which the segment may be continued; anything after it was never acknowledged, or was
+     *     lost in a power failure
+     * @param lostPower the number of bytes after {@code end} that are discarded because records before them are
+     *     missing; 0 if none
      */
     public record Done(
             Map<Long, Row> rows, Set<Long> touched, EntryType rootType, int changes, long end, long lostPower)
             implements Outcome {}
 
-    /** The data base is of another past: another program has changed it in between, or it is another one. */
+    /** The log does not belong to the database: another program has changed the database, or the file was replaced. */
     public record Foreign(String reason) implements Outcome {}
 
-    /** Changes that were acknowledged cannot be read. */
+    /** Acknowledged changes cannot be read. */
     public record Damaged(String reason) implements Outcome {}
 
     private final Map<Long, Row> rows;
@@ -48,9 +53,9 @@ public final class Replay {
     }
 
     /**
-     * Does again what is behind the data base's state.
+     * Replays the changes that are newer than the database.
      *
-     * @param rows of the data base, by inode; stays as it is
+     * @param rows the rows of the database, by inode; not modified
      */
     public static Outcome of(Map<Long, Row> rows, Segment segment) {
         return new Replay(rows, segment).run();
@@ -65,10 +70,10 @@ public final class Replay {
                     .filter(gap -> gap.isDamage() && gap.before() > lastFlush())
                     .findFirst()
                     .<Outcome>map(gap -> new Damaged(
-                            "bytes %d to %d are no records, and the data base, at version %s, may need what was there"
+                            "bytes %d to %d are corrupt, and the database, at version %s, may need the changes they held"
                                     .formatted(gap.start(), gap.end(), stored)))
-                    .orElseGet(() -> new Foreign(
-                            "it begins at version %s and ends at %s, and the data base is at version %s of another past"
+                    .orElseGet(() ->
+                            new Foreign("it covers versions %s to %s, but the database is at the unrelated version %s"
                                     .formatted(segment.base(), segment.last(), stored)));
         }
         int last = segment.records().size();
@@ -79,7 +84,7 @@ public final class Replay {
                 continue;
             }
             if (gap.isDamage()) {
-                return new Damaged("bytes %d to %d are no records, and changes made after version %s were there"
+                return new Damaged("bytes %d to %d are corrupt, and they held changes made after version %s"
                         .formatted(gap.start(), gap.end(), stored));
             }
             last = gap.before();
@@ -91,12 +96,12 @@ public final class Replay {
     }
 
     /**
-     * Index of the first record that the data base may lack; negative if the journal is not to be applied. That is so if the segment never
-     * had the data base's state, or had it only before its last note that the data base had everything: then an older data base
-     * was put in the place of the one that was noted.
+     * Returns the index of the first record that the database may lack, or a negative number if the log must not be
+     * applied. That is the case if the segment never had the database's version, or had it only before its last flush
+     * marker, which means that the database was replaced with an older one.
      *
-     * <p>Several records in a row may leave the root as it is, so that the state does not tell them apart. All of these are done again,
-     * which does no harm: they only remove.
+     * <p>Several consecutive records may leave the root unchanged, so that the version does not distinguish them. All
+     * of them are replayed, which is harmless because they only remove entries.
      */
     private int firstAfter(TreeVersion stored) {
         List<Segment.Placed> records = segment.records();
@@ -112,7 +117,7 @@ public final class Replay {
         return found;
     }
 
-    /** Position of the last note that the data base had everything; -1 if there is none. */
+    /** Returns the index of the last flush marker, or -1 if there is none. */
     private int lastFlush() {
         int at = segment.records().size() - 1;
         while (at >= 0 && !segment.records().get(at).change().isFlush()) {
@@ -132,14 +137,14 @@ public final class Replay {
             }
             String obstacle = apply(change);
             if (obstacle != null) {
-                return new Foreign("the change to version %s does not fit: %s".formatted(change.tree(), obstacle));
+                return new Foreign("the change to version %s cannot be applied: %s".formatted(change.tree(), obstacle));
             }
             changes++;
         }
         return new Done(rows, touched, rootType, changes, end, lostPower);
     }
 
-    /** Does a change; what is in its way, or null. */
+    /** Applies a change. Returns the reason why it cannot be applied, or null on success. */
     private @Nullable String apply(ChangeRecord change) {
         for (ChangeRecord.Removed removed : change.removed()) {
             rows.remove(removed.inode());

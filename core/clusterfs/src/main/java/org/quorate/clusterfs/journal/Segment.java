@@ -8,7 +8,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.message.Decoded;
 
 /**
- * A file of the journal as it was read: a header, and records one behind the other. Numbers are big-endian.
+ * A parsed file of the write-ahead log: a header followed by records. Numbers are big-endian.
  *
  * <pre>
  * header   off size                                     record   off size
@@ -22,14 +22,14 @@ import org.quorate.clusterfs.message.Decoded;
  *           44    4 CRC32C of all before
  * </pre>
  *
- * <p>A record's CRC covers the segment's number, the record's place, its length and all behind the CRC: what is found at another
- * place, in another file or in the content of a file of the tree is no record.
+ * <p>A record's CRC covers the segment's number, the record's offset, its length and everything after the CRC. A copy of a record
+ * at another offset, in another segment or inside the content of a file is therefore not mistaken for a record.
  *
- * <p>What is damaged is told from what is torn by what comes behind it: a process that is killed leaves a part of its last record,
- * a machine without power may lose anything that was not known to be on the disk. Neither is damage.
+ * <p>Later records distinguish corruption from a torn write. A killed process leaves part of its last record, and a power failure
+ * may lose anything that was not known to be on disk. Neither counts as corruption.
  */
 public final class Segment {
-    /** Length of the header, in bytes. */
+    /** The length of the header, in bytes. */
     public static final int HEADER = 48;
 
     private static final int RECORD_HEAD = 12;
@@ -38,14 +38,14 @@ public final class Segment {
     private static final long MAGIC = 0x51554F43_484E4753L;
     private static final int RECORD_MAGIC = 0x51524543;
 
-    /** A record, and where it is. */
+    /** A record and its offsets in the segment. */
     public record Placed(ChangeRecord change, long start, long end, long synced) {}
 
     /**
-     * Bytes between two records that are none.
+     * A range of bytes between two records that is not a valid record.
      *
-     * @param before how many records are in front of it
-     * @param isDamage whether they were known to be on the disk, and so were records
+     * @param before the number of records that precede it
+     * @param isDamage whether the bytes were known to be on disk, which means that they once were valid records
      */
     public record Gap(long start, long end, int before, boolean isDamage) {}
 
@@ -65,7 +65,7 @@ public final class Segment {
         this.length = length;
     }
 
-    /** The first bytes of a new segment. */
+    /** Returns the header of a new segment. */
     public static byte[] header(long number, TreeVersion base) {
         byte[] header = new byte[HEADER];
         Endian.BIG.putLong(header, 0, MAGIC);
@@ -85,9 +85,9 @@ public final class Segment {
     }
 
     /**
-     * A record as it is written at {@code place} of the segment.
+     * Encodes a record for the offset {@code place} of the segment.
      *
-     * @param synced how many bytes of the segment are known to be on the disk
+     * @param synced how many bytes of the segment are known to be on disk
      */
     public static byte[] record(long number, long place, long synced, ChangeRecord change) {
         byte[] body = RecordCodec.encode(change);
@@ -111,15 +111,16 @@ public final class Segment {
         return (int) crc.getValue();
     }
 
-    /** Reads a segment; malformed is only what has no header of ours. */
+    /** Parses a segment. The result is malformed only if the header is invalid. */
     public static Decoded<Segment> read(byte[] bytes) {
         if (bytes.length < HEADER || Endian.BIG.getLong(bytes, 0) != MAGIC) {
-            return Decoded.malformed("it does not begin as a segment of the journal does");
+            return Decoded.malformed("it does not start with the header of a write-ahead log segment");
         }
         int format = Endian.BIG.getInt(bytes, 8);
         if (format != FORMAT) {
-            return Decoded.malformed("it has format %s, and this program knows %d: a newer one has written it"
-                    .formatted(Integer.toUnsignedString(format), FORMAT));
+            return Decoded.malformed(
+                    "it has format %s, but this release supports only format %d; a newer release wrote it"
+                            .formatted(Integer.toUnsignedString(format), FORMAT));
         }
         if (Endian.BIG.getInt(bytes, 44) != checksum(bytes)) {
             return Decoded.malformed("its header is damaged");
@@ -179,7 +180,7 @@ public final class Segment {
         return number;
     }
 
-    /** The tree before the first record. */
+    /** Returns the version of the tree before the first record. */
     public TreeVersion base() {
         return base;
     }
@@ -188,22 +189,22 @@ public final class Segment {
         return records;
     }
 
-    /** In order; each is in front of a record. */
+    /** Returns the gaps in order. Each gap is followed by a record. */
     public List<Gap> gaps() {
         return gaps;
     }
 
-    /** Where the last record ends: what is behind it is the part of one that was torn. */
+    /** Returns the offset at which the last record ends. Any bytes after it belong to a torn record. */
     public long end() {
         return end;
     }
 
-    /** Length of the file. */
+    /** Returns the length of the file, in bytes. */
     public long length() {
         return length;
     }
 
-    /** The tree after the last record. */
+    /** Returns the version of the tree after the last record. */
     public TreeVersion last() {
         return records.isEmpty() ? base : records.getLast().change().tree();
     }

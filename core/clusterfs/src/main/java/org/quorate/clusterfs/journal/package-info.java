@@ -1,6 +1,6 @@
 /**
- * The journal of changes beside the data base, without its files: what a record says, how it is written as bytes, what a start
- * makes of it, and the history of a path.
+ * The logic of the database's write-ahead log, without file I/O: the records, their encoding, their replay at startup,
+ * and the file versions of a path.
  */
 @NullMarked
 package org.quorate.clusterfs.journal;

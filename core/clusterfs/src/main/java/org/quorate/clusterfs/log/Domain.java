@@ -2,7 +2,7 @@ package org.quorate.clusterfs.log;
 
 import java.util.Locale;
 
-/** Who speaks, the word in the brackets of a line (spec 60 §1.6). */
+/** The subsystem that a log line comes from, which is printed in brackets (spec 60 §1.6). */
 public enum Domain {
     MAIN,
     DATABASE,
@@ -14,7 +14,7 @@ public enum Domain {
     IPCS,
     LIBQB;
 
-    /** For example {@code "dcdb"}. */
+    /** Returns the name in lower case, for example {@code "dcdb"}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -2,13 +2,13 @@ package org.quorate.clusterfs.log;
 
 import org.quorate.base.log.Level;
 
-/** Where the file system reports what happens to it. The text is the original's wherever it has one for the event. */
+/** Receives the file system's log lines. Where pmxcfs logs the same event, the text is that of pmxcfs. */
 @FunctionalInterface
 public interface LogSink {
     /**
-     * One line.
+     * Logs one line.
      *
-     * @param text without domain, priority and line end
+     * @param text the message, without domain, priority and newline
      */
     void log(Domain domain, Level level, String text);
 
@@ -17,6 +17,6 @@ public interface LogSink {
         log(domain, level, text);
     }
 
-    /** A log nobody reads. */
+    /** A sink that discards everything. */
     LogSink NONE = (domain, level, text) -> {};
 }

@@ -5,11 +5,12 @@ import java.util.List;
 import org.quorate.base.wire.Endian;
 
 /**
- * A node's cluster log as it is sent: the body of a STATE of the status group (spec 60 §5.4.3). 131072 bytes: size, offset of the
- * newest entry, then entries, each at a multiple of 8 and linked to the one before it; the ring's oldest are overwritten.
+ * The wire format of a node's cluster log, which is the body of a STATE message in the status group (spec 60 §5.4.3).
+ * It is a ring buffer of 131072 bytes: the size, the offset of the newest entry, then the entries. Each entry is
+ * aligned to 8 bytes and links to its predecessor. The oldest entries are overwritten.
  */
 public final class ClusterLogBuffer {
-    /** In bytes. */
+    /** The size of the buffer, in bytes. */
     public static final int SIZE = 131072;
 
     private static final int FIRST = 8;
@@ -17,7 +18,7 @@ public final class ClusterLogBuffer {
 
     private ClusterLogBuffer() {}
 
-    /** Puts entries, oldest first, into a fresh buffer; what has no room for all of them keeps the newest. */
+    /** Writes entries, oldest first, into a new buffer. If they do not all fit, the newest are kept. */
     public static byte[] encode(List<LogEntry> ascending) {
         byte[] buffer = new byte[SIZE];
         Endian.LITTLE.putInt(buffer, 0, SIZE);
@@ -37,7 +38,10 @@ public final class ClusterLogBuffer {
         return buffer;
     }
 
-    /** The entries, newest first. Reading ends where the links lead out of the buffer or to what is no entry. */
+    /**
+     * Returns the entries, newest first. Decoding stops at a link that points outside the buffer or to an invalid
+     * entry.
+     */
     public static Decoded<List<LogEntry>> decode(byte[] body) {
         if (body.length <= FIRST || Endian.LITTLE.getInt(body, 0) != body.length) {
             return Decoded.malformed("received log with wrong size %d".formatted(body.length));
@@ -53,7 +57,8 @@ public final class ClusterLogBuffer {
             }
             entries.add(entry.value());
             int previous = Endian.LITTLE.getInt(body, at);
-            // The chain must go down, and wrap once at most: a broken one must not lead in a circle.
+            // The offsets must decrease and may wrap around at most once, so that a broken chain cannot cause an
+            // endless loop.
             boolean overwritten = at < previous && previous <= newest;
             boolean goesUpAgain = previous >= at && at > newest;
             if (overwritten || goesUpAgain || previous == at) {

@@ -2,14 +2,14 @@ package org.quorate.clusterfs.message;
 
 import java.util.function.Function;
 
-/** What reading bytes came to: a value, or the line to log. */
+/** The result of decoding bytes: either a value or the reason to log. */
 public sealed interface Decoded<T> {
     record Value<T>(T value) implements Decoded<T> {}
 
     /**
-     * The bytes are not what they should be.
+     * The bytes are invalid.
      *
-     * @param reason in the original's words
+     * @param reason the text to log, which is that of pmxcfs where pmxcfs has one
      */
     record Malformed<T>(String reason) implements Decoded<T> {}
 
@@ -22,9 +22,9 @@ public sealed interface Decoded<T> {
     }
 
     /**
-     * The value.
+     * Returns the value.
      *
-     * @throws IllegalArgumentException with the reason, if there is none
+     * @throws IllegalArgumentException with the reason, if the bytes were malformed
      */
     default T orThrow() {
         return switch (this) {
@@ -33,7 +33,7 @@ public sealed interface Decoded<T> {
         };
     }
 
-    /** The value turned into something else. */
+    /** Applies a function to the value, if there is one. */
     default <R> Decoded<R> map(Function<T, R> function) {
         return switch (this) {
             case Value<T> decoded -> of(function.apply(decoded.value()));

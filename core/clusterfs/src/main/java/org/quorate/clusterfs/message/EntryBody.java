@@ -7,7 +7,7 @@ import org.quorate.clusterfs.tree.EntryType;
 import org.quorate.clusterfs.tree.FileName;
 
 /**
- * Body of an UPDATE of the tree's group: an entry that some member lacks (spec 60 §4.6).
+ * Encodes and decodes the body of an UPDATE message in the DCDB group: an entry that some member lacks (spec 60 §4.6).
  *
  * <pre>
  * off size

@@ -3,15 +3,15 @@ package org.quorate.clusterfs.message;
 import org.quorate.base.wire.Endian;
 
 /**
- * Tells one exchange of states from another: 16 bytes that are compared as a whole (spec 60 §4.1).
+ * Identifies a state exchange. Its 16 bytes are compared as a whole (spec 60 §4.1).
  *
- * @param number counts configuration changes in the process that made it
+ * @param number the count of configuration changes in the process that created the epoch
  * @param time seconds, unsigned
  */
 public record Epoch(int number, int time, ProcessId maker) {
     static final int LENGTH = 16;
 
-    /** Before the first configuration change. */
+    /** The epoch before the first configuration change. */
     public static final Epoch NONE = new Epoch(0, 0, new ProcessId(0, 0));
 
     static Epoch at(byte[] buffer, int offset) {

@@ -6,9 +6,9 @@ import org.quorate.clusterfs.log.Domain;
 
 /** The two process groups that each node joins (spec 60 §4). */
 public enum Group {
-    /** The tree of files. */
+    /** The group that replicates the file tree. */
     DCDB("pve_dcdb_v1", 1, Domain.DCDB),
-    /** Status of nodes and the cluster log. */
+    /** The group that replicates node status and the cluster log. */
     KVSTORE("pve_kvstore_v1", 0, Domain.STATUS);
 
     private final String title;
@@ -21,22 +21,27 @@ public enum Group {
         this.domain = domain;
     }
 
-    /** Its name for corosync, whose length counts the NUL at the end: without it one is in another group. */
+    /**
+     * Returns the CPG group name. Its length includes the trailing NUL; without the NUL it would name a different
+     * group.
+     */
     public byte[] cpgName() {
         return (title + "\0").getBytes(US_ASCII);
     }
 
-    /** Of all messages we send; of received ones, the only one we understand. */
+    /**
+     * Returns the protocol version of all sent messages, which is also the only version accepted in received messages.
+     */
     public int protocolVersion() {
         return protocolVersion;
     }
 
-    /** Under which its lines are logged. */
+    /** Returns the domain under which the group's lines are logged. */
     public Domain domain() {
         return domain;
     }
 
-    /** For example {@code pve_dcdb_v1}. */
+    /** Returns the group name, for example {@code pve_dcdb_v1}. */
     public String title() {
         return title;
     }

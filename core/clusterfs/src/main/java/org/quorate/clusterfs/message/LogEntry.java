@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.quorate.base.wire.Endian;
 
 /**
- * A line of the cluster log: body of a normal message of subtype 3 of the status group, and part of {@link ClusterLogBuffer}
+ * An entry of the cluster log. It is the body of a normal message of subtype 3 in the status group, and part of {@link ClusterLogBuffer}
  * (spec 60 §5.4.1).
  *
  * <pre>
@@ -18,16 +18,16 @@ import org.quorate.base.wire.Endian;
  *  32    4 pid
  *  36    1 priority
  *  37    1 length of the node    38 1 of the ident    39 1 of the tag    40 4 of the message, each with its NUL
- *  44      node, ident, tag, message, each with its NUL; 4 bytes of anything
+ *  44      node, ident, tag, message, each with its NUL; 4 arbitrary bytes
  * </pre>
  *
- * @param uid counts the entries of the process that made it; unsigned
+ * @param uid the sequence number within the process that created the entry; unsigned
  * @param time seconds, unsigned
  * @param nodeDigest FNV-1a of the node's name with its NUL
  * @param identDigest FNV-1a of the ident with its NUL
- * @param pid of the client that logged
- * @param priority 0..7, syslog's; a broken sender may have sent more
- * @param node without NUL, as are the others; bytes, at most 254
+ * @param pid the pid of the client that logged the entry
+ * @param priority the syslog priority, 0..7; a faulty sender may have sent a higher value
+ * @param node the node name, at most 254 bytes; like the other strings, it excludes the NUL
  */
 public record LogEntry(
         int uid,
@@ -40,16 +40,16 @@ public record LogEntry(
         byte[] ident,
         byte[] tag,
         byte[] message) {
-    /** Subtype of the message that carries one. */
+    /** The subtype of the message that carries a log entry. */
     public static final int SUBTYPE = 3;
 
-    /** Largest length of an entry, in bytes. */
+    /** The maximum length of an entry, in bytes. */
     public static final int LARGEST = 4096;
 
     private static final int STRINGS = 44;
     private static final int FIXED = 48;
 
-    /** Length in a message or buffer, in bytes. */
+    /** Returns the encoded length in a message or buffer, in bytes. */
     public int length() {
         return FIXED + node.length + ident.length + tag.length + message.length + 4;
     }
@@ -78,7 +78,7 @@ public record LogEntry(
         return decode(body, 0, body.length);
     }
 
-    /** Reads the entry of {@code length} bytes at {@code offset}, which must be there. */
+    /** Decodes the entry of {@code length} bytes at {@code offset}. The range must lie within the buffer. */
     static Decoded<LogEntry> decode(byte[] buffer, int offset, int length) {
         if (length < FIXED) {
             return Decoded.malformed("received short log message (%d < %d)".formatted(length, FIXED));
@@ -115,7 +115,10 @@ public record LogEntry(
                 texts[3]));
     }
 
-    /** Length by the fields of the entry at {@code offset}, of which the first 48 bytes must be there. */
+    /**
+     * Returns the length that the fields of the entry at {@code offset} declare. Its first 48 bytes must lie within the
+     * buffer.
+     */
     static long length(byte[] buffer, int offset) {
         return FIXED
                 + Endian.getU8(buffer, offset + 37)
@@ -124,7 +127,7 @@ public record LogEntry(
                 + Integer.toUnsignedLong(Endian.LITTLE.getInt(buffer, offset + 40));
     }
 
-    /** FNV-1a, 64 bits, of a text and a NUL behind it. */
+    /** Returns the 64-bit FNV-1a hash of a text followed by a NUL. */
     public static long digest(byte[] text) {
         long hash = 0xcbf29ce484222325L;
         for (byte each : text) {

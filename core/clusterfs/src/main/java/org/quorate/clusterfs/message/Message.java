@@ -3,7 +3,7 @@ package org.quorate.clusterfs.message;
 import org.quorate.base.wire.Endian;
 
 /**
- * The outer layer of every message of both groups (spec 60 §4.1).
+ * The envelope of every message in both groups (spec 60 §4.1).
  *
  * <pre>
  * off size
@@ -31,7 +31,7 @@ public sealed interface Message {
 
     int protocolVersion();
 
-    /** Seconds of the sender's clock, unsigned. */
+    /** Returns the sender's clock in seconds, unsigned. */
     int time();
 
     byte[] body();
@@ -41,8 +41,8 @@ public sealed interface Message {
     /**
      * A change that every member applies in order.
      *
-     * @param subtype what kind of change, 0..65535, see {@link OperationBody} and {@link StatusUpdate}
-     * @param count of its sender's messages in this group, the first is 1; unsigned
+     * @param subtype the kind of change, 0..65535; see {@link OperationBody} and {@link StatusUpdate}
+     * @param count the sequence number among the sender's messages in this group, starting at 1; unsigned
      */
     record Normal(int subtype, int protocolVersion, int time, long count, byte[] body) implements Message {
         @Override
@@ -54,10 +54,10 @@ public sealed interface Message {
     }
 
     /**
-     * A step of an exchange of states or of a verification.
+     * A step of a state exchange or of a verification.
      *
-     * @param type {@link #SYNC_START} to {@link #VERIFY}, or one we do not know
-     * @param epoch of the exchange it belongs to
+     * @param type {@link #SYNC_START} to {@link #VERIFY}, or an unknown type
+     * @param epoch the epoch of the exchange to which the message belongs
      */
     record Exchange(int type, int protocolVersion, int time, Epoch epoch, byte[] body) implements Message {
         @Override
@@ -79,12 +79,15 @@ public sealed interface Message {
         return bytes;
     }
 
-    /** Whether the protocol version can be read at all. */
+    /** Returns whether the bytes are long enough to hold the header with the protocol version. */
     static boolean hasHeader(byte[] bytes) {
         return bytes.length >= HEADER;
     }
 
-    /** Unsigned; to be looked at before the rest, which another version may have changed. */
+    /**
+     * Returns the unsigned protocol version. Check it before decoding the rest, whose layout may differ in another
+     * version.
+     */
     static int protocolVersion(byte[] bytes) {
         return Endian.LITTLE.getInt(bytes, 4);
     }

@@ -7,16 +7,16 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * Body of a normal message of the tree's group: a change of the tree, whose kind is the message's subtype (spec 60 §4.6).
+ * Encodes and decodes the body of a normal DCDB message: an operation on the tree, whose kind is the message's subtype (spec 60 §4.6).
  *
  * <pre>
  * subtype 1..6: WRITE MKDIR DELETE RENAME CREATE MTIME     subtype 7, 8: UNLOCK_REQUEST UNLOCK
  * off size                                                 off size
  *   0    4 size of the data                                  0   32 checksum of the lock
- *   4    4 offset; of MTIME the new time                    32      path, NUL
+ *   4    4 offset (MTIME: the new time)                     32      path, NUL
  *   8    4 length of the path with its NUL
  *  12    4 length of the new path with its NUL, or 0
- *  16    4 flags: of WRITE whether to truncate
+ *  16    4 flags (WRITE: whether to truncate)
  *  20      path, NUL, new path, NUL, data
  * </pre>
  */
@@ -40,7 +40,7 @@ public final class OperationBody {
         return subtype >= WRITE && subtype <= UNLOCK;
     }
 
-    /** The subtype of the message that carries it. */
+    /** Returns the subtype of the message that carries the operation. */
     public static int subtype(Operation operation) {
         return switch (operation) {
             case Operation.Write write -> WRITE;

@@ -1,10 +1,10 @@
 package org.quorate.clusterfs.message;
 
 /**
- * A member of a group. Ordered by nodeid, then pid, as unsigned numbers.
+ * Identifies a member of a group. Members are ordered by node ID, then by pid, as unsigned numbers.
  *
  * @param nodeId unsigned
- * @param pid as corosync reports it
+ * @param pid the pid as corosync reports it
  */
 public record ProcessId(int nodeId, int pid) implements Comparable<ProcessId> {
     @Override
@@ -13,7 +13,7 @@ public record ProcessId(int nodeId, int pid) implements Comparable<ProcessId> {
         return byNode != 0 ? byNode : Integer.compareUnsigned(pid, other.pid);
     }
 
-    /** As log lines show it, for example {@code 1/3504}. */
+    /** Returns the form used in log lines, for example {@code 1/3504}. */
     @Override
     public String toString() {
         return Integer.toUnsignedString(nodeId) + "/" + Integer.toUnsignedString(pid);

@@ -4,24 +4,24 @@ import java.util.Arrays;
 import org.quorate.base.wire.SurrogateEscape;
 
 /**
- * Body of a normal message of subtype 1 of the status group: a node sets one of its keys (spec 60 §5.1). 256 bytes key, ended by a
- * NUL, with anything behind it; then the value.
+ * The body of a normal message of subtype 1 in the status group, with which a node sets one of its keys (spec 60 §5.1).
+ * It consists of a 256-byte key field, NUL-terminated and padded with arbitrary bytes, followed by the value.
  *
- * @param key at most 255 bytes, as {@link SurrogateEscape} writes them
- * @param value empty to remove the key; not to be changed afterwards
+ * @param key at most 255 bytes, as encoded by {@link SurrogateEscape}
+ * @param value empty to remove the key; must not be modified afterwards
  */
 public record StatusUpdate(String key, byte[] value) {
-    /** Subtype of the message that carries it. */
+    /** The subtype of the message that carries a status update. */
     public static final int SUBTYPE = 1;
 
-    /** Largest value that is sent, in bytes. */
+    /** The maximum size of a value that is sent, in bytes. */
     public static final int LARGEST_VALUE = 32768;
 
     private static final int KEY_FIELD = 256;
 
     public StatusUpdate {
         if (SurrogateEscape.encode(key).length >= KEY_FIELD || key.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("a key has at most 255 bytes and no NUL, not '" + key + "'");
+            throw new IllegalArgumentException("a key must have at most 255 bytes and no NUL, but got '" + key + "'");
         }
     }
 

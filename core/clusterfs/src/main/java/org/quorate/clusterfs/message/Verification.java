@@ -5,10 +5,10 @@ import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.tree.Checksum;
 
 /**
- * Body of a VERIFY_REQUEST, 8 bytes, or of a VERIFY, 40 bytes (spec 60 §4.1).
+ * The body of a VERIFY_REQUEST (8 bytes) or a VERIFY (40 bytes) message (spec 60 §4.1).
  *
- * @param id of the verification, counted by the process that asked for it
- * @param checksum of the whole state when the request was delivered; null in a request
+ * @param id the number of the verification, counted by the requesting process
+ * @param checksum the checksum of the whole state when the request was delivered; null in a request
  */
 public record Verification(long id, @Nullable Checksum checksum) {
     private static final int REQUEST = 8;

@@ -1,12 +1,12 @@
 /**
- * What nodes say to each other in the two groups of the cluster file system, byte for byte (spec 60 §4, §5): {@code pve_dcdb_v1}
- * for the tree, {@code pve_kvstore_v1} for the status of nodes. All numbers are little-endian on every machine.
+ * The wire format of the messages in the two groups of the cluster file system (spec 60 §4, §5): {@code pve_dcdb_v1}
+ * for the tree and {@code pve_kvstore_v1} for node status. All numbers are little-endian on every machine.
  *
- * <p>{@link org.quorate.clusterfs.message.Message} is the outer layer that both groups share; its bodies are read by
+ * <p>{@link org.quorate.clusterfs.message.Message} is the envelope that both groups share. Its bodies are decoded by
  * {@link org.quorate.clusterfs.message.OperationBody}, {@link org.quorate.clusterfs.message.EntryBody},
  * {@link org.quorate.clusterfs.message.StatusUpdate}, {@link org.quorate.clusterfs.message.LogEntry} and
- * {@link org.quorate.clusterfs.message.ClusterLogBuffer}. Readers never throw: what they cannot read is
- * {@link org.quorate.clusterfs.message.Decoded.Malformed} with the original's log line.
+ * {@link org.quorate.clusterfs.message.ClusterLogBuffer}. Decoders never throw. For invalid input they return
+ * {@link org.quorate.clusterfs.message.Decoded.Malformed} with the line that pmxcfs logs.
  */
 @NullMarked
 package org.quorate.clusterfs.message;

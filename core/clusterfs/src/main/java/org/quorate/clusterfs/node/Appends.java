@@ -24,22 +24,25 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * Appends in a mixed group, whose messages can only write at an offset, while nobody knows where a file will end when his message gets its
- * place. So those who append to a file take turns: each announces it, and writes when all that were announced before are done.
+ * Serializes appends in a group that includes pmxcfs nodes (a mixed group). Its messages can only write at an offset,
+ * and a sender cannot know where the file will end when its message is delivered. Appenders therefore take turns: each
+ * announces its append, and writes once all appends announced earlier are done.
  *
- * <p>An announcement, and the word that one is done, is a write of nothing, far beyond the limit of files: every node refuses it
- * without a trace, those of the original too. They take no turns; what one of them writes while an append is under way is brought
- * behind it or before it ({@link IntendedContent}).
+ * <p>The announcement and the "done" message are empty writes far beyond the file size limit, which every node,
+ * including pmxcfs, rejects without side effects. pmxcfs nodes do not take turns. If one of them writes during an
+ * append, its write is moved before or after the appended data ({@link IntendedContent}).
  *
- * <p>A turn is never taken from a process that is still a member. It would write at its old offset when it continues, and nothing can make
- * pmxcfs refuse that write.
+ * <p>A turn is never taken away from a process that is still a member. The process would write at its old offset when
+ * it continues, and nothing can make pmxcfs reject that write.
  */
 final class Appends {
-    /** Offsets with which an append is announced, with a number that is the sender's own. */
+    /** The offset bit that announces an append. The low bits hold a number chosen by the sender. */
     private static final int ANNOUNCED = 1 << 30;
-    /** The sender's with this number is done. */
+    /** The offset bits which report that the sender's append with this number is done. */
     private static final int DONE = ANNOUNCED | 1 << 28;
-    /** Earlier releases send this to take the first turn, if it has this number, from a process that has stalled. */
+    /**
+     * Earlier releases send this to take the first turn, if it has this number, away from a process that has stalled.
+     */
     private static final int PASSED_OVER = ANNOUNCED | 2 << 28;
 
     private static final int NUMBERS = (1 << 28) - 1;
@@ -47,22 +50,24 @@ final class Appends {
     /** Sends an append without a turn, if the group is no longer known to be mixed. */
     @FunctionalInterface
     interface AtomicAppend {
-        /** Returns whether it has taken the append, and will answer the caller. */
+        /** Returns whether the append was accepted, in which case the caller will be answered. */
         boolean offer(TreePath path, byte[] data, Consumer<Result> caller);
     }
 
     private record Turn(ProcessId holder, int number) {}
 
-    /** Of a caller on this node. */
+    /** An append requested by a caller on this node. */
     private static final class Append {
         final TreePath path;
         final byte[] data;
         final Consumer<Result> caller;
         final long since;
         boolean isAnnounced;
-        /** What was sent last and is to be delivered. */
+        /** The write that was sent last and has yet to be delivered. */
         Operation.@Nullable Write written;
-        /** Since it was delivered, if its place was wrong. */
+        /**
+         * The content that the file should have. It is tracked once the write has been delivered at the wrong offset.
+         */
         @Nullable
         IntendedContent intended;
 
@@ -86,12 +91,12 @@ final class Appends {
 
     /** The turns of each file, in the group's order. */
     private final Map<TreePath, Deque<Turn>> files = new HashMap<>();
-    /** By number. */
+    /** This node's appends, by number. */
     private final Map<Integer, Append> own = new LinkedHashMap<>();
-    /** Turns that nobody here needs any more, until everybody has heard it. */
+    /** The turns that this node has released, until the release is delivered. */
     private final Set<Integer> givenBack = new HashSet<>();
 
-    /** Not so when it has just joined. */
+    /** Whether this process knows the other members' turns, which it does not right after joining. */
     private boolean knowsTurns;
 
     private int lastNumber;
@@ -100,10 +105,10 @@ final class Appends {
     private @Nullable Entry before;
 
     /**
-     * Appends to files of a tree.
+     * Creates the coordinator for a tree.
      *
-     * @param group has a change applied by all, and tells its result
-     * @param answerWithin seconds after which a caller hears EBUSY
+     * @param group replicates a change to all members and reports its result
+     * @param answerWithin the number of seconds after which a caller gets EBUSY
      */
     Appends(Tree tree, BiConsumer<Operation, Consumer<Result>> group, AtomicAppend atomic, long answerWithin) {
         this.tree = tree;
@@ -112,7 +117,7 @@ final class Appends {
         this.answerWithin = answerWithin;
     }
 
-    /** Returns whether a member is appending to the file in its turn, or waits for one. */
+    /** Returns whether a member holds or waits for a turn to append to the file. */
     boolean hasTurns(TreePath path) {
         return files.containsKey(path);
     }
@@ -126,14 +131,15 @@ final class Appends {
     }
 
     private void announce(Append append) {
-        // 0 is nobody's
+        // The number 0 is never used.
         lastNumber = Math.max(1, lastNumber + 1 & NUMBERS);
         int number = lastNumber;
         own.put(number, append);
         if (knowsTurns) {
             announce(number, append);
         } else {
-            // what the others say about theirs to a new member is before the answer to this
+            // Members repeat their turns for a new member, and those messages are delivered before the answer to this
+            // one.
             tell(append.path, DONE | number, result -> {
                 if (result.errno() == Errno.EFBIG) {
                     knowsTurns = true;
@@ -170,7 +176,7 @@ final class Appends {
         return write.data().length == 0 && !write.truncate() && write.offset() >= ANNOUNCED;
     }
 
-    /** Hears of each change before the tree does, in the group's order. */
+    /** Observes each change in the group's order, before it is applied to the tree. */
     void delivering(ProcessId sender, Operation operation) {
         if (operation instanceof Operation.Write write && isOfTurns(write)) {
             turnDelivered(write.path(), write.offset() & ~NUMBERS, new Turn(sender, write.offset() & NUMBERS));
@@ -264,7 +270,7 @@ final class Appends {
             if (result.isOk() && file != null && before != null) {
                 written(number, append, write, before, file);
             } else if (result.errno() == Errno.ENOENT && append.intended != null) {
-                // it was written, and somebody has removed the file since
+                // The data was written, and the file has been removed since.
                 end(number, append, Result.written(append.data.length));
             } else {
                 end(number, append, result);
@@ -296,7 +302,7 @@ final class Appends {
         append.caller.accept(result);
     }
 
-    /** This process is out of the group. */
+    /** Forgets all turns, because this process has left the group. */
     void left() {
         knowsTurns = false;
         files.clear();
@@ -304,14 +310,14 @@ final class Appends {
     }
 
     /**
-     * The members have changed, and this process is one of them.
+     * Handles a membership change in which this process is a member.
      *
-     * @param somebodyJoined whether anybody is new, who has to hear whose turns there are
+     * @param somebodyJoined whether there is a new member, which must be informed of the existing turns
      */
     void membersChanged(ProcessId process, List<ProcessId> present, boolean somebodyJoined) {
         if (!process.equals(self)) {
             self = process;
-            // others begin elsewhere, so that a number alone nearly always tells whose it is
+            // Each process starts at a different number, so that a number alone nearly always identifies its owner.
             lastNumber = ((process.nodeId() * 31 + process.pid()) * 0x9E3779B1) >>> 4;
         }
         files.values().forEach(turns -> turns.removeIf(turn -> !present.contains(turn.holder())));
@@ -331,14 +337,14 @@ final class Appends {
         List.copyOf(files.keySet()).forEach(this::goOn);
     }
 
-    /** Who waits for a turn need not wait any more. */
+    /** Fails all appends that are waiting for a turn. */
     void quorumLost() {
         List<Append> waiting = new ArrayList<>();
         own.values().removeIf(append -> append.isWaiting() && waiting.add(append));
         waiting.forEach(append -> append.caller.accept(Result.refused(Errno.EACCES)));
     }
 
-    /** About once a second. */
+    /** Times out overdue appends. The caller runs this about once a second. */
     void tick() {
         List<Append> expired = new ArrayList<>();
         Iterator<Append> each = own.values().iterator();

@@ -35,7 +35,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeArchive;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Changes through the group, while the node is quorate. Belongs to one thread. */
+/** Replicates changes through the group while the node is quorate. The object is confined to one thread. */
 public final class ClusterWriting implements Writing {
     private final Tree tree;
     private final @Nullable CommitLog commits;
@@ -56,14 +56,14 @@ public final class ClusterWriting implements Writing {
     private boolean quorate;
 
     /**
-     * A node that has not heard of its cluster yet.
+     * Creates the writer of a node that has no cluster information yet.
      *
-     * @param commits the commit log of the tree; null to apply changes on delivery as pmxcfs does, which the simulation needs
-     *     for mixed groups
-     * @param archive keeps the tree if it loses a merge
-     * @param address of this node, as others show it
-     * @param confListener hears of changes of the tree's {@code corosync.conf}
-     * @param clock asked at each input
+     * @param commits the commit log of the tree; null to apply changes on delivery as pmxcfs does, which the simulation
+     *     needs for mixed groups
+     * @param archive saves the tree if it loses a merge
+     * @param address this node's address, as other nodes display it
+     * @param confListener is notified of changes to the tree's {@code corosync.conf}
+     * @param clock is read at each input
      */
     public ClusterWriting(
             Tree tree,
@@ -90,7 +90,7 @@ public final class ClusterWriting implements Writing {
         applications.put(Group.KVSTORE, new StatusReplication(status, address, log));
     }
 
-    /** The quorum of the ring in which the group's present events happened. */
+    /** The quorum of the ring in which the group's current events happened. */
     private final class Votes implements Quorum {
         @Override
         public boolean isQuorate() {
@@ -158,7 +158,7 @@ public final class ClusterWriting implements Writing {
         }
     }
 
-    /** Returns whether the append was taken, so that the caller will be answered. */
+    /** Returns whether the append was accepted, in which case the caller will be answered. */
     private boolean appendUnlessMixed(TreePath path, byte[] data, Consumer<Result> caller) {
         if (!mayBeSafe()) {
             return false;
@@ -202,7 +202,10 @@ public final class ClusterWriting implements Writing {
         }
     }
 
-    /** Needs no quorum, and nobody waits: who joins later gets all keys and the log (spec 60 §5.1). */
+    /**
+     * {@inheritDoc} This needs no quorum and no caller waits for it: a node that joins later receives all keys and the
+     * log (spec 60 §5.1).
+     */
     @Override
     public void tellOthers(int subtype, byte[] body) {
         Replication replication = replications.get(Group.KVSTORE);
@@ -218,29 +221,29 @@ public final class ClusterWriting implements Writing {
         appends.tick();
     }
 
-    /** What this node is doing in a group; null before the cluster engine was there. */
+    /** Returns this node's mode in a group, or null before the first connection to corosync. */
     public @Nullable Mode mode(Group group) {
         Replication replication = replications.get(group);
         return replication == null ? null : replication.mode();
     }
 
-    /** Who is in a group, ascending; empty before the first configuration. */
+    /** Returns the members of a group in ascending order, or an empty list before the first configuration. */
     public List<ProcessId> members(Group group) {
         Replication replication = replications.get(group);
         return replication == null ? List.of() : replication.members();
     }
 
-    /** By which the groups are reached; told once, before anything else. */
+    /** Sets the connection to a group. It must be called once, before any other method. */
     public void connectedBy(Group group, GroupConnection connection) {
         connections.put(group, connection);
     }
 
-    /** See {@link TreeReplication#doubt}; told before {@link #identified}. */
+    /** See {@link TreeReplication#doubt}. It must be called before {@link #identified}. */
     public void doubtTree(Runnable kin) {
         replicatedTree.doubt(kin);
     }
 
-    /** The cluster engine is there, and this is who we are in its groups. */
+    /** Reports that corosync is reachable, and which ID this process has in its groups. */
     public void identified(ProcessId process) {
         if (process.equals(self)) {
             replications.values().forEach(replication -> replication.connectionRestored(clock.get()));
@@ -264,13 +267,13 @@ public final class ClusterWriting implements Writing {
     }
 
     /**
-     * The engine says whether a ring may write.
+     * Reports corosync's verdict on whether a ring is quorate.
      *
-     * @param ring {@link RingId#NONE} if the engine has no quorum provider, or no ring yet
+     * @param ring {@link RingId#NONE} if corosync has no quorum provider, or no ring yet
      */
     public void quorumChanged(RingId ring, boolean now, VoteRule rule) {
         boolean wasQuorate = quorate;
-        // The events that the gate lets go may make callers send more.
+        // The events that the gate releases may make callers send more.
         show(now);
         gate.verdict(new QuorumGate.Verdict(ring, now, rule));
         answerIfLost(wasQuorate);
@@ -298,7 +301,7 @@ public final class ClusterWriting implements Writing {
         }
     }
 
-    /** Nobody says any more. */
+    /** Reports that the quorum state is no longer known. */
     public void quorumUnknown() {
         boolean wasQuorate = quorate;
         show(false);
@@ -310,14 +313,17 @@ public final class ClusterWriting implements Writing {
         status.clusterChanged(information);
     }
 
-    /** A group's following events happen in this ring. It is told after the changes of members that the ring brought, and after a join. */
+    /**
+     * Reports the ring in which a group's subsequent events happen. It is called after the membership changes that the
+     * ring caused, and after a join.
+     */
     public void ringChanged(Group group, RingId ring) {
         if (group == Group.DCDB) {
             gate.ringChanged(ring);
         }
     }
 
-    /** The status group needs no quorum, so its events never wait. */
+    /** Dispatches an event of a group. The status group needs no quorum, so its events never wait. */
     private void event(Group group, Runnable event) {
         if (group == Group.DCDB) {
             gate.event(event);
@@ -344,7 +350,7 @@ public final class ClusterWriting implements Writing {
         }
     }
 
-    /** Takes messages that have arrived together, in their order. One acknowledgement covers all changes among them. */
+    /** Handles messages that have arrived together, in order. One acknowledgement covers all changes among them. */
     public void delivered(Group group, List<Delivered> batch) {
         Replication replication = replications.get(group);
         if (replication != null) {

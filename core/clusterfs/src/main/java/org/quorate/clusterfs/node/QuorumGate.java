@@ -8,14 +8,17 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 
 /**
- * Merges the events of the tree's group with the quorum verdicts. They come on separate connections, so either may overtake the other. The
- * gate holds back what the group delivers in a ring until the verdict for that ring is known, and judges it by that verdict.
+ * Merges the events of the DCDB group with the quorum verdicts. They arrive on separate connections, so either may
+ * overtake the other. The gate holds back what the group delivers in a ring until the verdict for that ring is known,
+ * and then applies that verdict to it.
  *
- * <p>The engine sends a ring's verdict before it delivers a message in that ring. So no more waits here than arrives while the verdict is
- * under way.
+ * <p>corosync sends a ring's verdict before it delivers a message in that ring. The queue therefore holds only what
+ * arrives while the verdict is in transit.
  */
 final class QuorumGate {
-    /** A process that is this many rings behind takes the oldest for not quorate. */
+    /**
+     * The number of verdicts kept. A process that falls this many rings behind treats the oldest ring as not quorate.
+     */
     private static final int MOST_VERDICTS = 64;
 
     record Verdict(RingId ring, boolean quorate, VoteRule rule) {}
@@ -25,10 +28,15 @@ final class QuorumGate {
     private final Runnable onVerdict;
     private Verdict latest = new Verdict(RingId.NONE, false, VoteRule.ANY);
 
-    /** The ring in which the group's events happen; null until the group has named it. */
+    /** The ring in which the group's events happen; null until the group has reported it. */
     private @Nullable RingId ring;
 
-    /** @param onVerdict called when the verdict for the group's ring is known or has changed, before the events that waited for it */
+    /**
+     * Creates a gate.
+     *
+     * @param onVerdict called when the verdict for the group's ring is known or has changed, before the events that
+     *     waited for it
+     */
     QuorumGate(Runnable onVerdict) {
         this.onVerdict = onVerdict;
     }
@@ -42,7 +50,7 @@ final class QuorumGate {
         }
     }
 
-    /** The group's following events happen in another ring. */
+    /** Records that the group's subsequent events happen in another ring. */
     void ringChanged(RingId next) {
         event(() -> {
             ring = next;
@@ -67,31 +75,40 @@ final class QuorumGate {
         }
     }
 
-    /** The connection to the group has ended, and its events count no more. */
+    /** Discards the queued events, because the connection to the group has ended. */
     void groupLost() {
         waiting.clear();
         ring = null;
     }
 
-    /** The connection to the engine has ended. The next engine may number its rings from the beginning. */
+    /**
+     * Discards the verdicts, because the connection to corosync has ended. After a restart it may number its rings from
+     * the beginning.
+     */
     void engineLost() {
         verdicts.clear();
         latest = new Verdict(RingId.NONE, false, latest.rule());
     }
 
-    /** An engine without a quorum provider gives one verdict, for no ring, and is always quorate. */
+    /**
+     * Returns whether corosync runs without a quorum provider. It then gives a single verdict, for no ring, and is
+     * always quorate.
+     */
     private boolean hasNoProvider() {
         return latest.quorate() && latest.ring().equals(RingId.NONE);
     }
 
-    /** A ring that changes again before its votes are counted gets no verdict. That shows when a later ring has one. */
+    /**
+     * Returns whether events may pass. A ring that changes again before its votes are counted gets no verdict, which
+     * becomes evident when a later ring has one.
+     */
     private boolean isOpen() {
         return ring == null
                 || hasNoProvider()
                 || Long.compareUnsigned(latest.ring().seq(), ring.seq()) >= 0;
     }
 
-    /** Returns the verdict for the group's present events. It is not quorate if quorum has been lost since. */
+    /** Returns the verdict for the group's current events. It is not quorate if quorum has been lost since. */
     Verdict current() {
         if (hasNoProvider()) {
             return latest;

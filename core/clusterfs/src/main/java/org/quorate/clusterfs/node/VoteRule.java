@@ -9,28 +9,29 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.status.ClusterInformation;
 
 /**
- * What the votes of a group's members mean for writing, while the ring is quorate.
+ * Decides from the votes of a group's members whether they may write while the ring is quorate.
  *
- * @param needed 0 if any members will do
- * @param votes by node id; nodes that are not named have 1
- * @param count how the engine arrives at quorum
+ * @param needed the votes that the members need; 0 if any members will do
+ * @param votes the votes by node ID; unlisted nodes have 1
+ * @param count how corosync arrives at quorum
  */
 public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
 
     /**
-     * The engine's count of votes.
+     * corosync's vote count.
      *
      * @param expected the highest expected votes of a node in the ring
-     * @param present the votes of the ring, with those of a QDevice that votes for it
+     * @param present the votes of the ring, including those of a QDevice that votes for it
      * @param device the votes of a QDevice, cast or not
-     * @param needsMajority whether only a majority of the configured votes can be quorate, unless an operator lowers the votes
+     * @param needsMajority whether only a majority of the configured votes can be quorate, unless an operator lowers
+     *     the votes
      */
     public record Count(int expected, int present, int device, boolean needsMajority) {
-        /** Nothing is known, so no group but the whole one is trusted to keep a change. */
+        /** The count when nothing is known. A change is then considered safe only when all members have it. */
         public static final Count UNKNOWN = new Count(0, 0, 0, false);
     }
 
-    /** Nothing is known of the nodes. */
+    /** The rule when nothing is known about the nodes. */
     public static final VoteRule ANY = new VoteRule(0, Map.of(), Count.UNKNOWN);
 
     private static final int DEFAULT = 1;
@@ -43,21 +44,21 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
     private static final int QDEVICE_REGISTERED = 64;
     private static final int QDEVICE_MASTER_WINS = 512;
 
-    /** With these, what is quorate is more than arithmetic of the members. */
+    /** The flags with which quorum depends on more than the sum of the members' votes. */
     private static final int MORE_THAN_ARITHMETIC =
             TWO_NODE | LAST_MAN_STANDING | AUTO_TIE_BREAKER | QDEVICE_REGISTERED;
 
-    /** With these, a partition can be quorate without a majority of the configured votes. */
+    /** The flags with which a partition can be quorate without a majority of the configured votes. */
     private static final int WITHOUT_MAJORITY =
             TWO_NODE | LAST_MAN_STANDING | ALLOW_DOWNSCALE | AUTO_TIE_BREAKER | QDEVICE_MASTER_WINS;
 
     /**
-     * What votequorum reports of the local node (spec 40 §13).
+     * What votequorum reports for the local node (spec 40 §13).
      *
      * @param flags the protocol's bits
      * @param quorum the votes that a ring needs
      * @param highestExpected the highest expected votes of a node in the ring
-     * @param totalVotes the votes of the ring, with those of a QDevice that votes for it
+     * @param totalVotes the votes of the ring, including those of a QDevice that votes for it
      * @param deviceVotes the votes of a QDevice, cast or not
      */
     public record Report(int flags, int quorum, int highestExpected, int totalVotes, int deviceVotes) {}
@@ -68,9 +69,10 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
     }
 
     /**
-     * Returns the rule that follows from the engine's report. Both pmxcfs and the simulation get their rules here.
+     * Returns the rule that follows from corosync's report. Both the daemon and the simulation get their rules here.
      *
-     * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring
+     * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a
+     *     quorate ring
      */
     public static VoteRule of(Report report, ClusterInformation cluster, boolean needsMajority) {
         VoteRule rule = needsMajority && (report.flags() & MORE_THAN_ARITHMETIC) == 0
@@ -83,15 +85,15 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
                 (report.flags() & WITHOUT_MAJORITY) == 0));
     }
 
-    /** The ring's quorum decides alone, as in the original. */
+    /** Returns the rule under which the ring's quorum alone decides, as in pmxcfs. */
     public static VoteRule ofRing(ClusterInformation cluster) {
         return majority(0, cluster);
     }
 
     /**
-     * File systems need a majority by themselves, by the votes that the configuration gives each node.
+     * Returns the rule under which the running file systems need a majority of the configured votes by themselves.
      *
-     * @param needed votes for a majority
+     * @param needed the votes for a majority
      */
     static VoteRule majority(int needed, ClusterInformation cluster) {
         return new VoteRule(
@@ -106,14 +108,14 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
         return new VoteRule(needed, votes, next);
     }
 
-    /** Returns the right by which these members write in a quorate ring. */
+    /** Returns the authority with which these members write in a quorate ring. */
     public Authority authority(List<ProcessId> members) {
         if (!holdsWith(members)) {
             return Authority.NONE;
         }
         long all = total() + count.device();
-        // last_man_standing and allow_downscale lower the votes as an operator does, and the count does not tell who
-        // did it.
+        // last_man_standing and allow_downscale lower the votes as an operator does, and the count does not show which
+        // of them did it.
         if (count.expected() > 0 && count.expected() < all && 2L * count.present() <= all) {
             return Authority.FORCED;
         }
@@ -140,7 +142,7 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
                 .sum();
     }
 
-    /** Whether the nodes of these processes would be quorate by themselves. */
+    /** Returns whether the nodes of these processes would be quorate by themselves. */
     public boolean holdsWith(List<ProcessId> members) {
         return members.stream()
                         .map(ProcessId::nodeId)
@@ -150,14 +152,14 @@ public record VoteRule(int needed, Map<Integer, Integer> votes, Count count) {
                 >= needed;
     }
 
-    /** Nodes with votes of which none of these processes is; ascending. */
+    /** Returns the voting nodes that run none of these processes, in ascending order. */
     public List<Integer> missing(List<ProcessId> members) {
         return absent(members).stream()
                 .filter(node -> votes.getOrDefault(node, DEFAULT) > 0)
                 .toList();
     }
 
-    /** All nodes of which none of these processes is; ascending. */
+    /** Returns all nodes that run none of these processes, in ascending order. */
     public List<Integer> absent(List<ProcessId> members) {
         Set<Integer> present = members.stream().map(ProcessId::nodeId).collect(Collectors.toSet());
         return votes.keySet().stream()

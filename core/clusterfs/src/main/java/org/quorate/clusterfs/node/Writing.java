@@ -5,12 +5,17 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** How changes come about: at once on a node by itself, through the group on one of a cluster. Called by one thread only. */
+/**
+ * Carries out changes to the tree: immediately in local mode, and through the group in a cluster. Only one thread may
+ * call it.
+ */
 public interface Writing {
-    /** Whether the tree may be changed. */
+    /** Returns whether the tree may be changed. */
     boolean isQuorate();
 
-    /** Whether {@link #change} and {@link #append} only send, and leave the tree and its disk alone. */
+    /**
+     * Returns whether {@link #change} and {@link #append} only send messages, without touching the tree or the disk.
+     */
     default boolean onlySends() {
         return false;
     }
@@ -18,25 +23,25 @@ public interface Writing {
     /**
      * Changes the tree.
      *
-     * @param caller told the result by the same thread, now or later
+     * @param caller receives the result on the same thread, now or later
      */
     void change(Operation operation, Consumer<Result> caller);
 
     /**
-     * Writes behind the end that the file has when this change gets its place among all changes.
+     * Appends at the end that the file has when this change is ordered among all changes.
      *
-     * @param data not to be changed afterwards
-     * @param caller as of {@link #change}
+     * @param data must not be modified afterwards
+     * @param caller as for {@link #change}
      */
     void append(TreePath path, byte[] data, Consumer<Result> caller);
 
     /**
-     * Tells the other nodes of a change of the status, which this node knows already.
+     * Sends the other nodes a status change that this node has already applied.
      *
-     * @param subtype of the message to the status group
+     * @param subtype the subtype of the message to the status group
      */
     void tellOthers(int subtype, byte[] body);
 
-    /** About once a second. */
+    /** Runs the periodic work. The caller runs this about once a second. */
     void tick();
 }

@@ -1,7 +1,7 @@
 /**
- * A node of the cluster file system without its surroundings: {@link org.quorate.clusterfs.node.ClusterWriting} is told what the cluster
- * engine says of quorum, votes and groups, and what callers want changed. The daemon drives it with threads and connections, a
- * simulation in virtual time.
+ * The logic of one node of the cluster file system, without I/O. {@link org.quorate.clusterfs.node.ClusterWriting}
+ * receives corosync's quorum, vote and group events, and the changes that callers request. The daemon drives it with
+ * threads and connections, and the simulation drives it in virtual time.
  */
 @NullMarked
 package org.quorate.clusterfs.node;

@@ -9,90 +9,105 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Errno;
 
-/** What the members of a group keep equal (spec 60 §4.6, §5.1). */
+/** The state that the members of a group replicate (spec 60 §4.6, §5.1). */
 public interface Application {
-    /** What it may ask of the state machine while it handles one of the calls below. */
+    /** The services that the state machine offers to the replicated state during one of the calls below. */
     interface Group {
         ProcessId self();
 
-        /** Ascending. */
+        /** Returns the members in ascending order. */
         List<ProcessId> members();
 
-        /** Lowest nodeid of all members. */
+        /** Returns the lowest node ID of all members. */
         int lowestNodeId();
 
-        /** Sends an update in the present exchange; false if that failed. */
+        /** Sends an update in the current exchange. Returns false if sending failed. */
         boolean sendUpdate(byte[] body);
 
-        /** Says in the present exchange that all updates are sent; false if that failed. */
+        /** Announces in the current exchange that all updates have been sent. Returns false if sending failed. */
         boolean sendUpdateComplete();
 
-        /** Sends a message to be applied by all; nobody waits for its result. */
+        /** Sends a message for all members to apply. No caller waits for its result. */
         void send(int subtype, byte[] body);
 
-        /** Time of the present input. */
+        /** Returns the time of the current input. */
         Now now();
     }
 
-    /** Its state as the others will compare it. */
+    /** Returns the encoded state that the other members will compare with theirs. */
     byte[] state();
 
     /**
-     * All members have sent their states; a leader sends its updates here.
+     * Processes the states once all members have sent them. A leader sends its updates here.
      *
-     * @param states ascending by member
-     * @return who needs no update, or nothing to leave the group
+     * @param states in ascending order of member
+     * @return the members that need no update, or empty to leave the group
      */
     Optional<Set<ProcessId>> processStates(List<MemberState> states, Group group);
 
-    /** Whether a group that was left by {@link #processStates} is not to be joined again, until the process is started anew. */
+    /**
+     * Returns whether a group that {@link #processStates} chose to leave must not be rejoined until the process is
+     * restarted.
+     */
     default boolean isOver() {
         return false;
     }
 
-    /** The leader sent an update; false to leave the group. */
+    /** Processes an update from the leader. Returns false to leave the group. */
     boolean processUpdate(byte[] body);
 
-    /** The leader has sent all. Who never will have it stops: joining again and again, he would make all others wait each time. */
+    /**
+     * Commits the updates once the leader has sent all of them. A member that can never commit them stops, because each
+     * of its rejoins would make all other members wait.
+     */
     Delivery.Next commitUpdates(Group group);
 
-    /** Forget the present exchange. */
+    /** Discards the data of the current exchange. */
     void dropExchange();
 
     /** Applies a message. */
     Delivery deliver(ProcessId sender, Message.Normal message, Group group);
 
-    /** What a caller hears who comes now, if nothing can be changed now; else null. */
+    /** Returns the error that a new caller gets if nothing can be changed now, or null if changes are possible. */
     default @Nullable Errno refusal() {
         return null;
     }
 
-    /** Whether a write that these members have applied may be acknowledged; else its caller hears that nobody knows. */
+    /**
+     * Returns whether a write that these members have applied may be acknowledged. If not, its caller is told that the
+     * outcome is unknown.
+     */
     default boolean isAcknowledged(List<ProcessId> members) {
         return true;
     }
 
-    /** Node ids whose processes it takes beside these to acknowledge writes, as far as they are known; ascending. */
+    /**
+     * Returns the IDs of the known nodes whose processes are needed in addition to these to acknowledge writes, in
+     * ascending order.
+     */
     default List<Integer> missing(List<ProcessId> members) {
         return List.of();
     }
 
-    /** Who sends updates in the present exchange, or did so in the last; empty if nobody does. */
+    /**
+     * Returns the member that sends updates in the current exchange or sent them in the last one, or empty if there is
+     * none.
+     */
     default Optional<ProcessId> leader() {
         return Optional.empty();
     }
 
-    /** Whether there is no reason to stay out of the group; asked before it is joined again. */
+    /** Returns whether the group may be joined. It is checked before each join. */
     default boolean mayJoin() {
         return true;
     }
 
-    /** Sum of the whole state; asked for in the tree's group only, which verifies it now and then. */
+    /** Returns the checksum of the whole state. Only the DCDB group calls this, for its periodic verification. */
     Checksum checksum();
 
-    /** All is equal again. */
+    /** Is called when this member is in sync again. */
     void synced(Group group);
 
-    /** The members have changed. */
+    /** Is called when the membership has changed. */
     void membersChanged(List<ProcessId> members, Group group);
 }

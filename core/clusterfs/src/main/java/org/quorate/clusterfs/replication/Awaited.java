@@ -8,44 +8,44 @@ import java.util.stream.Stream;
 import org.quorate.clusterfs.message.ProcessId;
 
 /**
- * Whom callers wait for.
+ * The reason why callers are waiting, and the nodes responsible.
  *
  * @param text the explanation for the log
- * @param nodeIds the unsigned ids of the nodes that the text names
+ * @param nodeIds the unsigned IDs of the nodes that the text names
  */
 record Awaited(String text, List<Integer> nodeIds) {
-    private static final String RESTART = ", restart pmxcfs there";
+    private static final String RESTART = "; restart pmxcfs on that node";
 
     static Awaited by(StateMachine machine, Application application) {
         Members members = machine.members();
         List<ProcessId> awaited = machine.policy().awaited();
         return switch (machine.mode()) {
-            case START -> new Awaited("the cluster engine has not let this node into the group yet", List.of());
+            case START -> new Awaited("corosync has not admitted this node to the process group yet", List.of());
             case START_SYNC ->
                 machine.isCollecting()
-                        ? naming("no state has come from %s" + RESTART, awaited.isEmpty() ? members.silent() : awaited)
+                        ? naming("no state received from %s" + RESTART, awaited.isEmpty() ? members.silent() : awaited)
                         : naming(
-                                "no sync request has come from %s" + RESTART,
+                                "no sync request received from %s" + RESTART,
                                 List.of(members.all().getFirst()));
             case UPDATE -> updates(machine, application.leader(), List.of(machine.self()));
             case SYNCED -> {
                 if (!awaited.isEmpty() && !awaited.contains(machine.self())) {
-                    yield naming("no acknowledgement has come from %s" + RESTART, awaited);
+                    yield naming("no acknowledgement received from %s" + RESTART, awaited);
                 }
                 if (machine.maySend() || !awaited.isEmpty()) {
-                    yield new Awaited("the ring does not deliver messages", List.of());
+                    yield new Awaited("corosync is not delivering messages", List.of());
                 }
                 yield members.areAllSynced()
                         ? missing(members.all(), application.missing(members.all()))
                         : updates(machine, application.leader(), members.unsynced());
             }
-            case LEAVE, VERSION_ERROR, ERROR -> new Awaited("this node is not in the group", List.of());
+            case LEAVE, VERSION_ERROR, ERROR -> new Awaited("this node is not in the process group", List.of());
         };
     }
 
     private static Awaited updates(StateMachine machine, Optional<ProcessId> leader, List<ProcessId> to) {
         if (leader.filter(machine.self()::equals).isPresent()) {
-            return naming("the ring does not deliver what this node, the leader, has sent for %s", to);
+            return naming("corosync is not delivering the updates that this node, the leader, sent for %s", to);
         }
         return new Awaited(
                 "%s has not sent all updates for %s%s"
@@ -58,13 +58,14 @@ record Awaited(String text, List<Integer> nodeIds) {
 
     private static Awaited missing(List<ProcessId> present, List<Integer> nodes) {
         return nodes.isEmpty()
-                ? naming("too few are in the group: %s", present)
+                ? naming("the process group has too few members: %s", present)
                 : new Awaited(
-                        nodes(nodes) + (nodes.size() == 1 ? " is" : " are") + " not in the group, start pmxcfs there",
+                        nodes(nodes) + (nodes.size() == 1 ? " is" : " are")
+                                + " not in the process group; start pmxcfs there",
                         nodes);
     }
 
-    /** Puts the processes in place of {@code %s}. */
+    /** Substitutes the processes for {@code %s}. */
     private static Awaited naming(String sentence, Collection<ProcessId> processes) {
         return new Awaited(
                 sentence.replace("%s", joined(processes)),

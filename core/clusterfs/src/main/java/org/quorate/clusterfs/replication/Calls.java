@@ -11,16 +11,16 @@ import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 
-/** Callers on this node that wait for the result of a message, sent or not yet sent. */
+/** The callers on this node that wait for the result of a message, whether it has been sent or not. */
 final class Calls {
-    /** Something to send with whoever waits for it. */
+    /** A message to send, and the caller that waits for its result. */
     record Call(int subtype, byte[] body, long since, Consumer<Result> caller) {}
 
     private final TreeMap<Long, Call> sent = new TreeMap<>();
     private final Queue<Call> unsent = new ArrayDeque<>();
     private long count;
 
-    /** The number of the next message. */
+    /** Returns the sequence number of the next message. */
     long nextCount() {
         return ++count;
     }
@@ -50,27 +50,33 @@ final class Calls {
         }
     }
 
-    /** Nothing that was sent or held will be seen any more. */
+    /** Fails all calls, sent or held back, with EBUSY. */
     void abort() {
         int _ = refuseUnsent(Errno.EBUSY);
         abortSent();
     }
 
-    /** What was sent will not be seen any more; what was not, can be sent later. */
+    /**
+     * Fails the sent calls with EBUSY, because their messages will no longer be delivered here. Unsent calls can still
+     * be sent later.
+     */
     void abortSent() {
         List<Call> waiting = new ArrayList<>(sent.values());
         sent.clear();
         answerAll(waiting, Errno.EBUSY);
     }
 
-    /** What was not sent yet never will be; how many callers wait for it. */
+    /** Fails the unsent calls, which will never be sent, and returns their number. */
     int refuseUnsent(Errno reason) {
         List<Call> waiting = takeUnsent();
         answerAll(waiting, reason);
         return waiting.size();
     }
 
-    /** Answers who has waited since before {@code deadline}; how many they were. What was not sent yet never will be. */
+    /**
+     * Fails the calls that have waited since {@code deadline} or earlier, and returns their number. Expired calls that
+     * were not sent yet never will be.
+     */
     int expire(long deadline) {
         List<Call> expired = new ArrayList<>();
         for (Collection<Call> calls : List.of(sent.values(), unsent)) {

@@ -20,12 +20,13 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.StoreException;
 
 /**
- * A member's work within a term: it logs each delivered change, acknowledges it, and applies it when it is committed. Members count the same
- * acknowledgements in the same order, so they apply a change at the same place in the group's order.
+ * Does a member's work within a term: it logs each delivered change, acknowledges it, and applies it when it is
+ * committed. Members count the same acknowledgements in the same order, so they apply a change at the same point in the
+ * group's order.
  *
- * <p>A member whose uncommitted changes are all its own does not wait for its own acknowledgement, since it knows what it has stored. That
- * lets the acknowledgement travel with its next change. It never gets ahead on another's change, whose caller would lose the result if an
- * exchange then replaced that member's tree.
+ * <p>A member whose uncommitted changes are all its own does not wait for its own acknowledgement, since it knows what
+ * it has stored. That lets the acknowledgement travel with its next change. A member never applies another member's
+ * change early, because that change's caller would lose the result if an exchange then replaced its node's tree.
  */
 final class Committer {
     private final StateMachine machine;
@@ -46,7 +47,10 @@ final class Committer {
     /** Whether all members have adopted the term. Before that, some would drop an acknowledgement. */
     private boolean isOpen;
 
-    /** One acknowledgement is under way at a time. The next covers all that arrived meanwhile, so concurrent writers share it. */
+    /**
+     * Whether an acknowledgement is in flight. Only one is at a time; the next covers all that arrived meanwhile, so
+     * concurrent writers share it.
+     */
     private boolean isAckUnderWay;
 
     /** Whether a member is late, so that the others confirm what they have, and commit without it. */
@@ -57,7 +61,10 @@ final class Committer {
     /** Whether more messages are about to be delivered, whose changes the next acknowledgement should cover. */
     private boolean areAcksHeld;
 
-    /** The position that the delivered acknowledgements commit. It is the same on all members at one place of the group's order. */
+    /**
+     * The position that the delivered acknowledgements commit. It is the same on all members at any one point in the
+     * group's order.
+     */
     private long agreed;
 
     /** The position of the last change that another member sent, or that was carried into the term. */
@@ -69,7 +76,10 @@ final class Committer {
         this.log = log;
     }
 
-    /** The log has been replaced at the end of an exchange. Callers whose changes are no longer pending learn nothing of their result. */
+    /**
+     * Starts a term after the log has been replaced at the end of an exchange. Callers whose changes are no longer
+     * pending get EBUSY, because their result is unknown.
+     */
     void begin(Authority ofTerm) {
         authority = ofTerm;
         acks = new AckTable(machine.members().all(), files.quorum()::isInEveryQuorum);
@@ -90,7 +100,7 @@ final class Committer {
         lost.forEach(count -> machine.answer(count, Result.refused(Errno.EBUSY)));
     }
 
-    /** All members have adopted the term. */
+    /** Starts acknowledging, now that all members have adopted the term. */
     void open() throws StoreException {
         isOpen = true;
         Fork fork = log.fork();
@@ -105,7 +115,7 @@ final class Committer {
         try {
             log.append(proposal);
         } finally {
-            // If the change could not be stored, its caller is told so with the others.
+            // If the change could not be stored, its caller gets the error together with the other callers.
             if (proposal.sender().equals(machine.self())) {
                 callers.put(log.hashAt(log.end()), proposal.message().count());
             } else {
@@ -128,11 +138,15 @@ final class Committer {
         advance();
     }
 
-    /** When a ring changes, members that stay in the group may deliver different messages (spec 20 §7.6). */
+    /**
+     * Starts a new exchange because the logs differ. When a ring changes, members that stay in the group may deliver
+     * different messages (spec 20 §7.6).
+     */
     private void diverged(ProcessId sender) {
         if (!hasDiverged) {
             hasDiverged = true;
-            machine.log(Level.NOTICE, sender + " has received other changes than this node - trigger resync");
+            machine.log(
+                    Level.NOTICE, sender + " has received different changes from those of this node - trigger resync");
             machine.restartExchange();
         }
     }
@@ -198,7 +212,7 @@ final class Committer {
         machine.sendExtension(Extension.ACK, ack.encode());
     }
 
-    /** Some members may have missed the last acknowledgement, or a change, when the ring changed. */
+    /** Resends the acknowledgement, because some members may have missed it, or a change, when the ring changed. */
     void repeatAck() {
         if (isOpen && !machine.members().isAlone()) {
             send(log.ack());
@@ -232,7 +246,10 @@ final class Committer {
         }
     }
 
-    /** Confirming costs a message from each member, so it begins only when a tick finds a change waiting. */
+    /**
+     * Starts confirming if a change is still waiting. Confirming costs a message from each member, so it does not start
+     * earlier.
+     */
     void tick() throws StoreException {
         if (agreed < log.end()) {
             isConfirming = true;

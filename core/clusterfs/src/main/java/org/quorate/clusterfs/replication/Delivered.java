@@ -2,5 +2,5 @@ package org.quorate.clusterfs.replication;
 
 import org.quorate.clusterfs.message.ProcessId;
 
-/** A message as the group delivers it. Nobody changes its bytes afterwards. */
+/** A message as the group delivers it. Its bytes must not be modified afterwards. */
 public record Delivered(ProcessId sender, byte[] message) {}

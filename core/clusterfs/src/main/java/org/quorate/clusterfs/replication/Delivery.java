@@ -4,18 +4,18 @@ import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 
 /**
- * What came of a delivered message.
+ * The outcome of a delivered message.
  *
- * @param result for the caller who had it sent, if that was here
- * @param next how to go on
+ * @param result the result for the caller, if the message was sent by this process
+ * @param next how the member continues
  */
 public record Delivery(Result result, Next next) {
-    /** How to go on after a message. */
+    /** How a member continues after a message. */
     public enum Next {
         CONTINUE,
-        /** Leave the group and join it anew. */
+        /** Leave the group and join it again. */
         REJOIN,
-        /** Stop for good. */
+        /** Stop until the process is restarted. */
         STOP
     }
 

@@ -25,7 +25,7 @@ interface DeliveryPolicy {
         };
     }
 
-    /** Returns whether a member that is left alone, too, waits for an exchange before it applies anything. */
+    /** Returns whether even a member that is alone in the group waits for an exchange before it applies anything. */
     default boolean exchangesAlone() {
         return false;
     }
@@ -37,26 +37,26 @@ interface DeliveryPolicy {
         return false;
     }
 
-    /** The states have been asked for. The policy sends this member's state, now or later. */
+    /** Is called when the states have been requested. The policy sends this member's state, now or later. */
     void exchangeBegins();
 
     default void extensionReceived(ProcessId sender, Extension message) {}
 
     default void stateReceived(ProcessId sender, byte[] state) {}
 
-    /** The leader's updates are complete and are about to be stored. */
+    /** Is called when the leader's updates are complete and are about to be stored. */
     default void prepareTakeover() {}
 
-    /** This member has the leader's state. */
+    /** Is called when this member has the leader's state. */
     default void adoptLeader() {}
 
-    /** All members have the leader's state. */
+    /** Is called when all members have the leader's state. */
     default void allSynced() {}
 
-    /** A message has its place in the group's order, and this member is synced. */
+    /** Handles a message in the group's order while this member is synced. */
     void deliver(HeldMessages.Held message);
 
-    /** The messages up to {@link #endBatch} have arrived together. */
+    /** Announces that the messages up to {@link #endBatch} have arrived together. */
     default void beginBatch() {}
 
     default void endBatch() {}
@@ -66,7 +66,7 @@ interface DeliveryPolicy {
         return true;
     }
 
-    /** Returns whether the policy's own storage works; asked before the group is joined. */
+    /** Returns whether the policy's own storage works. It is checked before the group is joined. */
     default boolean mayJoin() {
         return true;
     }
@@ -81,17 +81,19 @@ interface DeliveryPolicy {
         return false;
     }
 
-    /** Returns the members whose hello is missing, or whose acknowledgement of the oldest message; ascending. */
+    /**
+     * Returns the members whose hello, or whose acknowledgement of the oldest message, is missing, in ascending order.
+     */
     default List<ProcessId> awaited() {
         return List.of();
     }
 
-    /** Answers the callers whose messages were delivered and not applied: nobody knows what becomes of them. */
+    /** Answers the callers whose messages were delivered but not applied. The outcome of those messages is unknown. */
     default void giveUp() {}
 
-    /** The ring or its quorum may have changed. */
+    /** Is called when the ring or its quorum may have changed. */
     default void quorumChanged() {}
 
-    /** About once a second. */
+    /** Is called about once a second. */
     default void tick() {}
 }

@@ -1,17 +1,17 @@
 package org.quorate.clusterfs.replication;
 
-/** The group, for a state machine in it. Nothing comes back before the call that asked for it has returned. */
+/** A state machine's connection to its CPG group. No event is delivered before the call that caused it has returned. */
 public interface GroupConnection {
-    /** Asks to join; a configuration change follows, or {@link Replication#connectionLost}. */
+    /** Requests to join. A configuration change or {@link Replication#connectionLost} follows. */
     void join();
 
-    /** Asks to leave; a configuration change follows. */
+    /** Requests to leave. A configuration change follows. */
     void leave();
 
     /**
-     * Sends a message to all members, this one too, in the group's order.
+     * Sends a message to all members, including this one, in the group's order.
      *
-     * @return false if it could not be sent, and will not be
+     * @return false if the message could not be sent and will not be retried
      */
     boolean multicast(byte[] message);
 }

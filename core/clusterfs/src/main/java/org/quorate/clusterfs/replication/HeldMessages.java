@@ -9,30 +9,30 @@ import java.util.stream.Stream;
 import org.quorate.clusterfs.message.Message;
 import org.quorate.clusterfs.message.ProcessId;
 
-/** Messages that came while states were exchanged (spec 60 §4.2, §4.5). */
+/** Queues the messages that arrive during a state exchange (spec 60 §4.2, §4.5). */
 final class HeldMessages {
-    /** A message with its bytes, by which its sender sends it again. */
+    /** A queued message and its raw bytes, which its sender needs to resend it. */
     record Held(ProcessId sender, Message.Normal message, byte[] bytes) {}
 
-    /** Ascending by count, of equal counts in order of arrival. */
+    /** The main queue, in ascending order of count; messages with equal counts are in order of arrival. */
     private List<Held> queue = new ArrayList<>();
 
-    /** From members that need no update, while this one does; in order of arrival. */
+    /** The messages from synced members that arrive while this member is being updated, in order of arrival. */
     private final Queue<Held> syncQueue = new ArrayDeque<>();
 
     private boolean somebodyLeft;
 
-    /** The members are others now; told before anything else happens. */
+    /** Records a membership change. It must be called before anything else handles the change. */
     void membersChanged(Collection<ProcessId> before, Collection<ProcessId> after) {
         somebodyLeft = !queue.isEmpty() && (somebodyLeft || !after.containsAll(before));
     }
 
-    /** Whether somebody left who has seen what is in the queue. */
+    /** Returns whether a member that has seen the queued messages has left. */
     boolean mayBeAppliedElsewhere() {
         return somebodyLeft;
     }
 
-    /** Those that one member has sent. */
+    /** Returns the queued messages of one sender. */
     List<Held> from(ProcessId sender) {
         return Stream.concat(queue.stream(), syncQueue.stream())
                 .filter(message -> message.sender().equals(sender))
@@ -59,14 +59,14 @@ final class HeldMessages {
         return queue.size();
     }
 
-    /** Takes all of the queue. */
+    /** Removes and returns all messages of the main queue. */
     List<Held> take() {
         List<Held> taken = queue;
         queue = new ArrayList<>();
         return taken;
     }
 
-    /** Puts back what was taken and has to wait on, ahead of what came since. */
+    /** Puts back messages that were taken but must keep waiting, ahead of those that have arrived since. */
     void putBack(List<Held> waiting) {
         List<Held> later = queue;
         queue = new ArrayList<>(waiting);

@@ -18,8 +18,8 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.tree.TreeIndex;
 
 /**
- * The first answer of each member in one exchange: a hello, or the state of a member that knows no hellos. The conclusions may be asked for
- * when the round is complete.
+ * Collects each member's first answer in one exchange: a hello, or the state of a member that does not support hellos.
+ * The conclusions are valid once the round is complete.
  */
 final class HelloRound {
     private final List<ProcessId> members;
@@ -27,13 +27,17 @@ final class HelloRound {
     private final Map<ProcessId, Hello> hellos = new TreeMap<>();
     private final Map<ProcessId, TreeVersion> others = new HashMap<>();
 
-    /** @param forkId the same number on all members, and another one in every other exchange */
+    /**
+     * Starts a round.
+     *
+     * @param forkId a number that is the same on all members and differs for every exchange
+     */
     HelloRound(List<ProcessId> members, long forkId) {
         this.members = members;
         this.forkId = forkId;
     }
 
-    /** Notes a hello, and returns whether it was the last answer that was missing. */
+    /** Records a hello, and returns whether it was the last missing answer. */
     boolean helloCompletes(ProcessId sender, Hello hello) {
         if (!isAwaited(sender)) {
             return false;
@@ -42,7 +46,7 @@ final class HelloRound {
         return isComplete();
     }
 
-    /** Notes a state, and returns whether it was the last answer that was missing. */
+    /** Records a state, and returns whether it was the last missing answer. */
     boolean stateCompletes(ProcessId sender, byte[] state) {
         if (!isAwaited(sender)) {
             return false;
@@ -63,7 +67,7 @@ final class HelloRound {
         return hellos.size() + others.size() == members.size();
     }
 
-    /** Returns the members that have not answered, ascending. */
+    /** Returns the members that have not answered, in ascending order. */
     List<ProcessId> silent() {
         return members.stream().filter(this::isAwaited).toList();
     }
@@ -72,7 +76,10 @@ final class HelloRound {
         return !others.isEmpty();
     }
 
-    /** Members may hear of quorum at different times. One that has none when a change is delivered leaves the group, as with pmxcfs. */
+    /**
+     * Returns the strongest authority in the hellos, because members may learn of quorum at different times. A member
+     * without quorum when a change is delivered leaves the group, as with pmxcfs.
+     */
     Authority authority() {
         return hellos.values().stream()
                 .map(Hello::authority)

@@ -8,7 +8,10 @@ import java.util.stream.Collectors;
 import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.tree.TreeIndex;
 
-/** The indexes of all members: who leads, who has the same tree, and what the others lack (spec 60 §4.6). */
+/**
+ * Compares the indexes of all members to find the leader, the members with the same tree, and the entries that the
+ * others lack (spec 60 §4.6).
+ */
 final class IndexExchange {
     record Member(ProcessId process, TreeIndex index) {}
 
@@ -18,7 +21,7 @@ final class IndexExchange {
     /**
      * Chooses the leader.
      *
-     * @param members ascending, at least one
+     * @param members in ascending order; at least one
      */
     IndexExchange(List<Member> members) {
         this.members = List.copyOf(members);
@@ -44,7 +47,7 @@ final class IndexExchange {
         return leader.index();
     }
 
-    /** The leader first, then who has an equal index, ascending. */
+    /** Returns the leader, followed by the members with an equal index in ascending order. */
     Set<ProcessId> synced() {
         Set<ProcessId> synced = new LinkedHashSet<>();
         synced.add(leader.process());
@@ -54,7 +57,7 @@ final class IndexExchange {
         return synced;
     }
 
-    /** Inodes of the leader's entries that anybody lacks or has otherwise, ascending. */
+    /** Returns the inodes of the leader's entries that are missing or different on any member, in ascending order. */
     Set<Long> lacking() {
         return members.stream()
                 .flatMap(member -> leader.index().differingFrom(member.index()).stream())

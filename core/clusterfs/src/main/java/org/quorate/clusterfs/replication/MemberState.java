@@ -3,8 +3,8 @@ package org.quorate.clusterfs.replication;
 import org.quorate.clusterfs.message.ProcessId;
 
 /**
- * What a member sent as its state.
+ * The state that a member sent in an exchange.
  *
- * @param body not to be changed
+ * @param body must not be modified
  */
 public record MemberState(ProcessId member, byte[] body) {}

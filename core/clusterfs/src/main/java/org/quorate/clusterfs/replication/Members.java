@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.message.ProcessId;
 
-/** Who is in the group, with the states collected from them. */
+/** The members of the group, and the states collected from them. */
 final class Members {
     private static final class Member {
         private byte @Nullable [] state;
@@ -17,7 +17,7 @@ final class Members {
 
     private final TreeMap<ProcessId, Member> members = new TreeMap<>();
 
-    /** Everybody is unsynced and has sent nothing. */
+    /** Replaces the members. All of them start unsynced and without a state. */
     void reset(Collection<ProcessId> present) {
         members.clear();
         present.forEach(member -> members.put(member, new Member()));
@@ -27,7 +27,7 @@ final class Members {
         return members.containsKey(process);
     }
 
-    /** Ascending. */
+    /** Returns all members in ascending order. */
     List<ProcessId> all() {
         return List.copyOf(members.keySet());
     }
@@ -95,7 +95,7 @@ final class Members {
         return states;
     }
 
-    /** Who has sent no state yet. */
+    /** Returns the members that have not sent a state yet. */
     List<ProcessId> silent() {
         return members.keySet().stream().filter(process -> !hasState(process)).toList();
     }

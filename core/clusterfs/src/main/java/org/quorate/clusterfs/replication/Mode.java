@@ -2,21 +2,21 @@ package org.quorate.clusterfs.replication;
 
 import org.quorate.base.log.Level;
 
-/** What a member is doing; the texts are logged on entering (spec 60 §4.2). */
+/** A member's synchronization mode. Each mode's text is logged when the mode is entered (spec 60 §4.2). */
 public enum Mode {
-    /** Waits for the first configuration. */
+    /** The member waits for the first configuration. */
     START(Level.NOTICE, "start cluster connection"),
-    /** Collects the states of all members. */
+    /** The member collects the states of all members. */
     START_SYNC(Level.NOTICE, "starting data syncronisation"),
-    /** Applies messages as they come. */
+    /** The member applies messages as they arrive. */
     SYNCED(Level.NOTICE, "all data is up to date"),
-    /** Lacks something that the leader sends. */
+    /** The member is out of date and receives updates from the leader. */
     UPDATE(Level.NOTICE, "waiting for updates from leader"),
-    /** Leaves the group, to join it anew. */
+    /** The member leaves the group in order to rejoin it. */
     LEAVE(Level.CRIT, "leaving CPG group"),
-    /** A member speaks a newer protocol: over for the life of the process. */
+    /** Another member uses a newer protocol. The mode lasts until the process is restarted. */
     VERSION_ERROR(Level.CRIT, "detected newer protocol - please update this node"),
-    /** This node cannot go on: over for the life of the process. */
+    /** This node cannot continue. The mode lasts until the process is restarted. */
     ERROR(Level.CRIT, "serious internal error - stop cluster connection");
 
     private final Level level;
@@ -35,12 +35,12 @@ public enum Mode {
         return text;
     }
 
-    /** Whether it takes part in the group no more. */
+    /** Returns whether the member no longer takes part in the group. */
     public boolean isOut() {
         return compareTo(LEAVE) >= 0;
     }
 
-    /** Whether it is over until the process is started again. */
+    /** Returns whether the mode lasts until the process is restarted. */
     public boolean isFinal() {
         return compareTo(LEAVE) > 0;
     }

@@ -1,9 +1,10 @@
 package org.quorate.clusterfs.replication;
 
 /**
- * Time of an input.
+ * The time of an input, by two clocks.
  *
- * @param clock seconds since 1970 by this node's clock, for what is sent and stored; unsigned. Decides nothing
- * @param elapsed seconds by a clock that only goes forward, from any start
+ * @param clock seconds since 1970 by this node's clock, unsigned; it is only sent and stored, and no decision depends
+ *     on it
+ * @param elapsed seconds on a monotonic clock with an arbitrary origin
  */
 public record Now(int clock, long elapsed) {}

@@ -4,22 +4,26 @@ import java.util.List;
 import org.quorate.clusterfs.commit.Authority;
 import org.quorate.clusterfs.message.ProcessId;
 
-/** What the votes of nodes say about writing. */
+/** Decides from the nodes' votes whether a group may write. */
 @FunctionalInterface
 public interface Quorum {
-    /** Whether this node's partition may write, as corosync says. Decides what is applied, so all nodes must ask the same. */
+    /**
+     * Returns whether corosync reports this node's partition as quorate. The answer decides what is applied, so all
+     * nodes must use the same source.
+     */
     boolean isQuorate();
 
     /**
-     * Whether these members are enough to keep a write. The ring can be quorate by votes of nodes without a running file system. Where it
-     * decides alone the answer is always yes, as in the original: then what few members have is lost if others go on without them. Else
-     * writes wait until the members are a majority by themselves.
+     * Returns whether these members are enough to preserve a write. The ring can be quorate through the votes of nodes
+     * without a running file system. If the ring's quorum alone decides, as in pmxcfs, the answer is always true, and a
+     * write that few members have is lost if the others continue without them. Otherwise writes wait until the members
+     * are a majority by themselves.
      */
     default boolean holdsWith(List<ProcessId> members) {
         return true;
     }
 
-    /** Returns the right by which these members may write now. */
+    /** Returns the authority with which these members may write now. */
     default Authority authority(List<ProcessId> members) {
         return isQuorate() && holdsWith(members) ? Authority.QUORUM : Authority.NONE;
     }
@@ -29,12 +33,12 @@ public interface Quorum {
         return false;
     }
 
-    /** Node ids of who has votes besides these, as far as they are known; ascending. For people. */
+    /** Returns the IDs of the known voting nodes other than these members, in ascending order, for use in messages. */
     default List<Integer> missing(List<ProcessId> members) {
         return List.of();
     }
 
-    /** Node ids of the cluster's other nodes, with votes or without; ascending. For people. */
+    /** Returns the IDs of the cluster's other nodes, with or without votes, in ascending order, for use in messages. */
     default List<Integer> absent(List<ProcessId> members) {
         return List.of();
     }

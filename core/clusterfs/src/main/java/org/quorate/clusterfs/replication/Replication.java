@@ -15,9 +15,9 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreeArchive;
 
 /**
- * A node's part in one of the two groups (spec 60 §4): joins, joins again after it had to leave, and answers callers. Inputs are
- * {@link #start}, {@link #configurationChanged}, {@link #deliver}, {@link #connectionLost}, {@link #tick} about once a second, and
- * {@link #send} for callers.
+ * A node's participation in one of the two groups (spec 60 §4). It joins the group, rejoins after it had to leave, and
+ * answers callers. Its inputs are {@link #start}, {@link #configurationChanged}, {@link #deliver},
+ * {@link #connectionLost}, {@link #tick} about once a second, and {@link #send} for callers.
  */
 public final class Replication {
     private final Group group;
@@ -33,9 +33,9 @@ public final class Replication {
     private long lastTry;
 
     /**
-     * Makes a member that applies each message on delivery, as pmxcfs does. It is not in its group yet.
+     * Creates a member that applies each message on delivery, as pmxcfs does. It has not joined its group yet.
      *
-     * @param self nodeid and pid that the group shows for this process
+     * @param self the node ID and pid that the group shows for this process
      */
     public Replication(
             Group group,
@@ -55,9 +55,10 @@ public final class Replication {
     }
 
     /**
-     * Makes a member of the tree's group that applies a change only when it is committed, if all other members do the same.
+     * Creates a member of the DCDB group that applies a change only when it is committed, if all other members do the
+     * same.
      *
-     * @param archive keeps this node's tree if it loses a merge
+     * @param archive saves this node's tree if it loses a merge
      */
     public static Replication withCommitLog(
             ProcessId self,
@@ -121,7 +122,7 @@ public final class Replication {
         connection.join();
     }
 
-    /** The group is out of reach, or could not be joined: tried again later. */
+    /** Reports that the group is unreachable or could not be joined. The join is retried later. */
     public void connectionLost(Now time) {
         setTime(time);
         endConnection();
@@ -132,7 +133,7 @@ public final class Replication {
         calls.abortSent();
     }
 
-    /** The cluster engine is within reach again: the group is joined without the pause after a failure. */
+    /** Reports that corosync is reachable again. The group is joined without the usual pause after a failure. */
     public void connectionRestored(Now time) {
         setTime(time);
         if (!joined && !machine.mode().isFinal() && mayJoin()) {
@@ -140,12 +141,12 @@ public final class Replication {
         }
     }
 
-    /** Another takes its place: whoever waits for this one waits for nothing. */
+    /** Fails all waiting callers, because another instance replaces this one. */
     public void end() {
         calls.abort();
     }
 
-    /** The engine has given its verdict for the group's ring, or has changed it. */
+    /** Reports that corosync has given or changed its quorum verdict for the group's ring. */
     public void quorumDecided(Now time) {
         setTime(time);
         if (joined) {
@@ -159,31 +160,31 @@ public final class Replication {
         return machine.policy().mayBeSafe();
     }
 
-    /** Quorum was lost: who waits for it need not wait any longer. */
+    /** Reports the loss of quorum, and answers the waiting callers at once. */
     public void quorumLost(Now time) {
         setTime(time);
         machine.giveUpHeld();
         refuseWaiting();
     }
 
-    /** Callers whose messages were not sent are answered as those who come now. */
+    /** Gives the callers whose messages were not sent the same error that a new caller would get. */
     private void refuseWaiting() {
         Errno reason = application.refusal();
         int refused = reason == null ? 0 : calls.refuseUnsent(reason);
         if (refused > 0) {
             machine.log(
                     Level.WARNING,
-                    "answered %s to %d callers who waited: %s"
+                    "returned %s to %d waiting requests: %s"
                             .formatted(
                                     reason,
                                     refused,
                                     reason == Errno.EACCES
-                                            ? "quorum was lost meanwhile (corosync-quorumtool -s shows who is missing)"
-                                            : "changes cannot be stored any more"));
+                                            ? "quorum was lost (corosync-quorumtool -s shows which nodes remain)"
+                                            : "changes can no longer be stored"));
         }
     }
 
-    /** About once a second. */
+    /** Runs rejoins, timeouts and verification. The caller runs this about once a second. */
     public void tick(Now time) {
         setTime(time);
         if (!joined && !machine.mode().isFinal() && now.elapsed() - lastTry > settings.rejoinAfter()) {
@@ -198,7 +199,7 @@ public final class Replication {
             machine.log(
                     new ReplicationEvent.CallersTimedOut(awaited.nodeIds()),
                     Level.WARNING,
-                    "answered EBUSY to %d callers who waited for %d s: %s"
+                    "returned EBUSY to %d requests after waiting %d s: %s"
                             .formatted(expired, settings.answerWithin(), awaited.text()));
         }
         if (joined) {
@@ -209,12 +210,12 @@ public final class Replication {
     }
 
     /**
-     * Has a message applied by all members. While this process is out of the group for a moment, and between a change of the members and
-     * the end of the exchange, it is held back, so that all of them give it the same place.
+     * Sends a message for all members to apply. The message is held back while this process is briefly out of the
+     * group, and between a membership change and the end of the exchange, so that all members order it the same way.
      *
-     * @param body not to be changed afterwards
-     * @param caller gets the result, {@link Settings#answerWithin} seconds later at most. EBUSY if the message was not seen to be
-     *     applied; one that had been sent still may be
+     * @param body must not be modified afterwards
+     * @param caller receives the result within {@link Settings#answerWithin} seconds. The result is EBUSY if the
+     *     message was not seen to be applied; a message that was already sent may still be applied
      */
     public void send(int subtype, byte[] body, Now time, Consumer<Result> caller) {
         setTime(time);
@@ -238,10 +239,10 @@ public final class Replication {
     }
 
     /**
-     * The members of the group have changed.
+     * Reports a membership change.
      *
-     * @param present in the group's order
-     * @param somebodyJoined whether anybody is new
+     * @param present the members, in the group's order
+     * @param somebodyJoined whether there is a new member
      */
     public void configurationChanged(List<ProcessId> present, boolean somebodyJoined, Now time) {
         setTime(time);
@@ -255,7 +256,7 @@ public final class Replication {
         leaveIfOut();
     }
 
-    /** The group delivers a message, this member's own too. */
+    /** Handles a delivered message, which may be this member's own. */
     public void deliver(ProcessId sender, byte[] bytes, Now time) {
         setTime(time);
         if (!machine.mode().isOut()) {
@@ -264,7 +265,7 @@ public final class Replication {
         }
     }
 
-    /** The group delivers several messages at once. Their changes are acknowledged after the last. */
+    /** Handles several messages that were delivered at once. Their changes are acknowledged after the last one. */
     public void deliver(List<Delivered> batch, Now time) {
         machine.policy().beginBatch();
         batch.forEach(each -> deliver(each.sender(), each.message(), time));
@@ -284,17 +285,17 @@ public final class Replication {
         }
     }
 
-    /** Whether it is in the group or joining it. */
+    /** Returns whether this process is in the group or is joining it. */
     public boolean isMember() {
         return joined && !machine.mode().isOut();
     }
 
-    /** What this member is doing. */
+    /** Returns this member's synchronization mode. */
     public Mode mode() {
         return machine.mode();
     }
 
-    /** Ascending; empty before the first configuration. */
+    /** Returns the members in ascending order, or an empty list before the first configuration. */
     public List<ProcessId> members() {
         return machine.members().all();
     }

@@ -24,9 +24,9 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeArchive;
 
 /**
- * The delivery policy of the tree's group (spec 60 §4.9). Each exchange begins with a round of hellos. If every member sends one, changes go
- * through the commit log until the next exchange. Otherwise the group is mixed, and changes are applied on delivery, as the other members
- * apply them.
+ * The delivery policy of the DCDB group (spec 60 §4.9). Each exchange begins with a round of hellos. If every member
+ * sends one, changes go through the commit log until the next exchange. Otherwise the group is mixed, and changes are
+ * applied on delivery, as the other members apply them.
  */
 final class SafeDelivery implements DeliveryPolicy {
 
@@ -35,7 +35,7 @@ final class SafeDelivery implements DeliveryPolicy {
         EXCHANGE,
         /** A member does not acknowledge changes. */
         MIXED,
-        /** All members acknowledge changes, but the group had no right to write when it formed. */
+        /** All members acknowledge changes, but the group had no authority to write when it formed. */
         READ_ONLY,
         /** The group is in a term. */
         TERM
@@ -62,7 +62,7 @@ final class SafeDelivery implements DeliveryPolicy {
     /** Whether the messages that were held back during the exchange have all been delivered. */
     private boolean areAllSynced;
 
-    /** Whether a round of hellos has shown that all present members acknowledge changes. */
+    /** Whether a round of hellos has shown that all current members acknowledge changes. */
     private boolean isUnmixed;
 
     /** The authority that the others know this member to have. */
@@ -78,7 +78,10 @@ final class SafeDelivery implements DeliveryPolicy {
         this.committer = new Committer(machine, files, log);
     }
 
-    /** A member that cannot store must not be counted on, so it leaves the group until it can. */
+    /**
+     * Runs work that writes to disk. If it fails, the member leaves the group until it can store again, because others
+     * must not count on it.
+     */
     private void store(Storing work) {
         try {
             work.run();
@@ -105,8 +108,9 @@ final class SafeDelivery implements DeliveryPolicy {
     // ---- the exchange
 
     /**
-     * The group's members change before the engine says whether the new ring is quorate. A message of this member comes back only after
-     * that, so the exchange keeps an isolated node from taking itself for a quorate group of one.
+     * Returns true, because the group's membership changes before corosync reports whether the new ring is quorate.
+     * This member's own message is delivered only after that report, so the exchange keeps an isolated node from
+     * mistaking itself for a quorate group of one.
      */
     @Override
     public boolean exchangesAlone() {
@@ -158,7 +162,7 @@ final class SafeDelivery implements DeliveryPolicy {
                 }
             }
             default -> {
-                // A later release has sent it, and knows that this one ignores it.
+                // A later release sent this message, and expects this release to ignore it.
             }
         }
     }
@@ -189,7 +193,7 @@ final class SafeDelivery implements DeliveryPolicy {
                 // A writer may be ahead. If its tree replaced this one, the callers here would not learn their results.
                 committer.applyUpTo(log.applied() + round.behindBest(machine.self()));
             }
-            // The other members know nothing but trees, so the pending changes must be in the tree that is offered to
+            // The other members understand only trees, so the pending changes must be in the tree that is offered to
             // them.
             LogState carried = round.carriedIntoMixedGroup(machine.self(), TreeVersion.of(tree.root()));
             if (carried != null) {
@@ -246,7 +250,7 @@ final class SafeDelivery implements DeliveryPolicy {
             String file = archive.keep(tree, common.getAsLong());
             machine.log(
                     Level.WARNING,
-                    ("this node has changes that the cluster's tree lacks, and the cluster's tree replaces them; they are kept in %s"
+                    ("this node has changes that the cluster lacks, and the cluster's files replace them; the changes are saved in %s"
                                     + " ('quorate fs conflicts' lists and restores them)")
                             .formatted(file));
         }
@@ -280,7 +284,7 @@ final class SafeDelivery implements DeliveryPolicy {
             store(committer::open);
         } else if (phase == Phase.MIXED) {
             // A member without a log now has the tree, and will offer it without the fork. This node must not yield to
-            // its own past.
+            // an older copy of its own tree.
             store(() -> log.setFork(null));
         }
         restartIfAuthorityChanged();
@@ -307,8 +311,8 @@ final class SafeDelivery implements DeliveryPolicy {
             logged.put(message.sender(), message.message().count());
             store(() -> committer.append(new Proposal(message.sender(), message.message())));
         } else {
-            // Quorum has come since the hellos. Every member drops the change, and the exchange that was asked for
-            // begins a term.
+            // Quorum was gained after the hellos. Every member drops the change, and the exchange that has been
+            // requested begins a term.
             machine.answer(message, Result.refused(Errno.EBUSY));
         }
     }
@@ -366,7 +370,10 @@ final class SafeDelivery implements DeliveryPolicy {
         restartIfAuthorityChanged();
     }
 
-    /** A term has the authority with which it began, so a group that gains quorum, or another kind of it, needs a new one. */
+    /**
+     * Starts a new exchange if the authority has changed. A term keeps the authority with which it began, so a group
+     * that gains quorum, or another kind of quorum, needs a new term.
+     */
     private void restartIfAuthorityChanged() {
         Authority now = authority();
         if (now == Authority.NONE) {

@@ -19,17 +19,17 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 
-/** What a member does with each message in each mode: the table of spec 60 §4.3 and §4.5. */
+/** Handles each message according to the member's mode, following the tables of spec 60 §4.3 and §4.5. */
 final class StateMachine {
-    /** Whose part in the group this is. */
+    /** The callbacks to the object that owns this state machine. */
     interface Owner {
-        /** The member's own message was applied, or is given up. */
+        /** Reports that one of this member's messages was applied or abandoned. */
         void applied(long count, Result result);
 
-        /** Whatever was held back may be sent now. */
+        /** Reports that held-back messages may be sent now. */
         void maySend();
 
-        /** Sends on behalf of the application. */
+        /** Sends a message on behalf of the replicated state. */
         void send(int subtype, byte[] body);
     }
 
@@ -49,13 +49,13 @@ final class StateMachine {
 
     private Mode mode = Mode.START;
 
-    /** The exchange of a member that is alone is not logged, because pmxcfs has none. */
+    /** The last mode that was logged. The exchange of a member that is alone is not logged, because pmxcfs has none. */
     private Mode loggedMode = Mode.START;
 
     private Now now = new Now(0, 0);
     private Epoch epoch = Epoch.NONE;
     private int epochCounter;
-    /** Whether states were asked for since the members have changed. */
+    /** Whether states have been requested since the last membership change. */
     private boolean isCollecting;
 
     StateMachine(
@@ -97,7 +97,7 @@ final class StateMachine {
         return verifier;
     }
 
-    /** Whether the state is one that members verify. */
+    /** Returns whether the members verify this group's state. */
     boolean isVerified() {
         return group == Group.DCDB;
     }
@@ -115,8 +115,8 @@ final class StateMachine {
     }
 
     /**
-     * Whether all members are equal as far as this one knows, so that whatever it sends finds the same place everywhere, and enough
-     * of them are there to keep it.
+     * Returns whether messages may be sent. All members must be synced as far as this one knows, so that they order a
+     * message the same way, and there must be enough of them to preserve it.
      */
     boolean maySend() {
         return mode == Mode.SYNCED
@@ -133,14 +133,14 @@ final class StateMachine {
         return !members.all().isEmpty() && members.lowestNodeId() == self.nodeId();
     }
 
-    /** Begins anew, as a process that is joining. */
+    /** Resets to the state of a process that is joining. */
     void restart() {
         held.take();
         policy.membersChanged();
         setMode(Mode.START);
     }
 
-    /** The members have changed, and this process is one of them, or it has not been yet. */
+    /** Handles a membership change, whether or not this process is among the new members. */
     void configurationChanged(List<ProcessId> present, boolean somebodyJoined) {
         epoch = new Epoch(++epochCounter, now.clock(), self);
         isCollecting = false;
@@ -187,14 +187,17 @@ final class StateMachine {
         }
     }
 
-    /** A member that is alone has nobody to compare its state with. */
+    /** Becomes synced at once, because a member that is alone has no other state to compare with. */
     void syncAlone() {
         members.setAllSynced();
         policy.adoptLeader();
         becomeSynced();
     }
 
-    /** Asks for a new exchange among the same members. Only for a group for which {@link DeliveryPolicy#mayRestartExchange} holds. */
+    /**
+     * Requests a new exchange among the same members. It may be called only if
+     * {@link DeliveryPolicy#mayRestartExchange} is true.
+     */
     void restartExchange() {
         if (!mode.isOut()) {
             Epoch next = new Epoch(++epochCounter, now.clock(), self);
@@ -220,15 +223,16 @@ final class StateMachine {
     }
 
     /**
-     * Sends the own part of the queue once more: who joined has not seen it. Not so what somebody may have seen and applied who was
-     * there before, left and may be back: applied twice, it would undo what others wrote in between. Its callers are told that
-     * nobody knows.
+     * Resends this member's queued messages, which a new member has not seen. Messages are not resent if a member that
+     * left, and may be back, could have applied them: applying them twice would undo what others wrote in between.
+     * Their callers get EBUSY, because the outcome is unknown.
      */
     private boolean resend() {
         if (held.mayBeAppliedElsewhere()) {
             log(
                     Level.NOTICE,
-                    "queue not empty - %d messages may be applied elsewhere, not sent again".formatted(held.size()));
+                    "queue not empty - not resending %d messages that another node may have applied"
+                            .formatted(held.size()));
             for (HeldMessages.Held message : held.take()) {
                 if (message.sender().equals(self)) {
                     owner.applied(message.message().count(), Result.refused(Errno.EBUSY));
@@ -244,7 +248,7 @@ final class StateMachine {
         return sent;
     }
 
-    /** The group delivered a message. */
+    /** Handles a message that the group delivered. */
     void receive(ProcessId sender, byte[] bytes) {
         if (Message.hasHeader(bytes)) {
             int version = Message.protocolVersion(bytes);
@@ -300,7 +304,10 @@ final class StateMachine {
         }
     }
 
-    /** Without quorum own messages that are held back are not waited for: nobody knows what becomes of them. */
+    /**
+     * Answers the callers of this member's held-back messages with EBUSY. Without quorum the outcome of those messages
+     * is unknown.
+     */
     void giveUpHeld() {
         held.from(self).forEach(message -> owner.applied(message.message().count(), Result.refused(Errno.EBUSY)));
         policy.giveUp();
@@ -325,7 +332,7 @@ final class StateMachine {
         owner.applied(count, result);
     }
 
-    /** Sends what callers had to wait with, if that is possible now. */
+    /** Sends the messages of waiting callers, if that is possible now. */
     void sendWaiting() {
         owner.maySend();
     }
@@ -501,7 +508,10 @@ final class StateMachine {
         allSynced();
     }
 
-    /** Messages of unsynced members wait on: until the update is complete, nobody knows what they are based on. */
+    /**
+     * Delivers the queued messages. Those of unsynced members keep waiting, because their base is unknown until the
+     * update is complete.
+     */
     private void deliverHeld() {
         if (held.size() > 0) {
             log(Level.NOTICE, "dfsm_deliver_queue: queue length " + held.size());
@@ -554,7 +564,7 @@ final class StateMachine {
         return log;
     }
 
-    /** What the application may ask for. */
+    /** The services that this state machine offers to the replicated state. */
     private final class View implements Application.Group {
         @Override
         public ProcessId self() {

@@ -25,20 +25,20 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** The tree as what a group keeps equal: what {@code pve_dcdb_v1} is for (spec 60 §4.6). */
+/** Replicates the file tree in the group {@code pve_dcdb_v1} (spec 60 §4.6). */
 public final class TreeReplication implements Application {
-    /** Hears that {@code corosync.conf} in the tree may be another one (spec 60 §8.3). */
+    /** Is notified when the tree's {@code corosync.conf} may have changed (spec 60 §8.3). */
     @FunctionalInterface
     public interface CorosyncConfListener {
         /**
-         * Called after the change is stored.
+         * Is called after the change is stored.
          *
-         * @param reload whether this node has made the change, and so has corosync reload its configuration
+         * @param reload whether this node made the change, and must therefore make corosync reload its configuration
          */
         void corosyncConfChanged(boolean reload);
     }
 
-    /** Hears of each change in the group's order, before the tree takes it. */
+    /** Is notified of each change in the group's order, before it is applied to the tree. */
     @FunctionalInterface
     public interface DeliveryListener {
         void delivering(ProcessId sender, Operation operation);
@@ -57,7 +57,10 @@ public final class TreeReplication implements Application {
     private @Nullable TreeIndex ownIndex;
     private @Nullable TreeIndex leaderIndex;
 
-    /** A member that misses an update twice in a row stops, because all others have to wait for each of its joins. */
+    /**
+     * Whether the last exchange missed an update. A member that misses one twice in a row stops, because all others
+     * have to wait for each of its joins.
+     */
     private boolean hasMissedUpdate;
 
     private @Nullable ProcessId leader;
@@ -65,7 +68,7 @@ public final class TreeReplication implements Application {
     private @Nullable Runnable onKinship;
     private boolean isStrange;
 
-    /** Replicates a tree. */
+    /** Creates the replication of a tree. */
     public TreeReplication(Tree tree, Quorum quorum, CorosyncConfListener listener, LogSink log) {
         this.tree = tree;
         this.quorum = quorum;
@@ -81,24 +84,25 @@ public final class TreeReplication implements Application {
         return quorum;
     }
 
-    /** Has somebody hear of the changes that are delivered from now on. */
+    /** Sets the listener for the changes that are delivered from now on. */
     public void tellDeliveries(DeliveryListener hearer) {
         deliveries = hearer;
     }
 
     /**
-     * It is doubtful whether this tree belongs to the cluster of the group: the next exchange of states with others shows it. A tree that has
-     * nothing in common with theirs neither takes their place nor is replaced.
+     * Marks this tree as possibly belonging to another cluster. The next state exchange with other members decides. A
+     * tree that has nothing in common with theirs neither replaces theirs nor is replaced.
      *
-     * @param kin told when it does belong there
+     * @param kin is run if the tree does belong to the cluster
      */
     public void doubt(Runnable kin) {
         onKinship = kin;
     }
 
     /**
-     * Whether the tree may take part in an exchange with these: it has something in common with the one that it would take over or, if
-     * it leads itself, with any. What a third does that has nothing in common with either is for that one to decide.
+     * Returns whether the tree may take part in an exchange with these members. It must have something in common with
+     * the leader's tree or, if this node leads, with any other tree. A third member whose tree is unrelated to both
+     * decides for itself.
      */
     private boolean isKin(List<IndexExchange.Member> members, ProcessId leading, ProcessId self) {
         Runnable kin = onKinship;
@@ -113,8 +117,9 @@ public final class TreeReplication implements Application {
         if (isStrange) {
             log(
                     Level.CRIT,
-                    "the others' tree has nothing in common with that of this node, which is of another cluster: neither is given"
-                            + " to the other (the way out: to have their tree here, stop pmxcfs, move config.db away and start it)");
+                    "this node's database belongs to another cluster and has nothing in common with that of the other nodes, so"
+                            + " neither replaces the other (to use the other nodes' files here: stop pmxcfs, move config.db away and"
+                            + " start it again)");
             return false;
         }
         onKinship = null;
@@ -201,7 +206,8 @@ public final class TreeReplication implements Application {
                 if (tree.hasMemoryFor(updateMemory)) {
                     updates.add(entry);
                 } else {
-                    // The group is left when the exchange is over: who joins again would be sent all of it again.
+                    // The group is left only when the exchange is over, because a member that rejoins would be sent all
+                    // updates again.
                     updates.clear();
                 }
                 yield true;
@@ -209,7 +215,9 @@ public final class TreeReplication implements Application {
         };
     }
 
-    /** Returns whether the tree, as it was shown in the present exchange, has more than a new node's. */
+    /**
+     * Returns whether the tree, as it was offered in the current exchange, has more entries than that of a new node.
+     */
     boolean hasOwnEntries() {
         return ownIndex != null && ownIndex.hasOwnEntries();
     }
@@ -270,7 +278,7 @@ public final class TreeReplication implements Application {
                         group);
     }
 
-    /** Returns what becomes of a delivered message that must not be applied; null if it may be. */
+    /** Returns the outcome of a delivered message that must not be applied, or null if it may be applied. */
     @Nullable
     Delivery refuse(Message.Normal message, List<ProcessId> members) {
         if (!OperationBody.isSubtype(message.subtype())) {
@@ -282,7 +290,7 @@ public final class TreeReplication implements Application {
             return Delivery.rejoin(Errno.EPERM);
         }
         if (!quorum.holdsWith(members)) {
-            log(Level.NOTICE, "received write while most members are away - trigger resync");
+            log(Level.NOTICE, "received write while most nodes are not in the process group - trigger resync");
             return Delivery.rejoin(Errno.EBUSY);
         }
         return switch (OperationBody.decode(message.subtype(), message.body())) {
@@ -306,7 +314,7 @@ public final class TreeReplication implements Application {
         deliveries.delivering(sender, operation);
         Result result = tree.apply(operation, new Stamp(sender.nodeId(), mtime, seconds));
         if (tree.hasFailed()) {
-            // What the others have applied and this node could not store it takes over when it can, by joining anew.
+            // The node rejoins once it can store again, and then receives the changes that the others have applied.
             return new Delivery(result, tree.hasFailedForGood() ? Delivery.Next.STOP : Delivery.Next.REJOIN);
         }
         if (result.isOk()) {
@@ -318,15 +326,15 @@ public final class TreeReplication implements Application {
         return Delivery.done(result);
     }
 
-    /** At the first change that no other node has. */
+    /** Logs a warning at the first change that no other node has. */
     private void sayWhenAlone(List<ProcessId> members) {
         List<Integer> absent = members.size() > 1 ? List.of() : quorum.absent(members);
         if (!absent.isEmpty() && !isAlone) {
             log(
                     Level.WARNING,
-                    "only this node has the newest state of the tree: no file system is in the group from "
+                    "only this node has the latest changes: the process group has no pmxcfs from "
                             + Awaited.nodes(absent)
-                            + "; should they go on writing without this node, what is written now is lost");
+                            + "; if those nodes continue writing without this node, the changes made now will be lost");
         }
         isAlone = !absent.isEmpty();
     }
@@ -363,7 +371,7 @@ public final class TreeReplication implements Application {
         return Optional.ofNullable(leader);
     }
 
-    /** A tree whose changes cannot be stored stays out of the group until they can. */
+    /** Returns whether changes can be stored. If they cannot, the node stays out of the group until they can. */
     @Override
     public boolean mayJoin() {
         return tree.hasFailedForGood() || tree.tryStoreAgain();
@@ -376,11 +384,11 @@ public final class TreeReplication implements Application {
 
     @Override
     public void synced(Group group) {
-        // Nothing but the status of nodes is announced on becoming equal.
+        // Only the status group announces anything on becoming synced.
     }
 
     @Override
     public void membersChanged(List<ProcessId> members, Group group) {
-        // The tree does not depend on who holds it.
+        // The tree does not depend on the membership.
     }
 }

@@ -12,8 +12,9 @@ import org.quorate.clusterfs.message.Verification;
 import org.quorate.clusterfs.tree.Checksum;
 
 /**
- * Verifies now and then that all members have the same state: the one with the lowest nodeid asks, everybody takes a sum when the
- * request is delivered, and compares it with the asker's (spec 60 §4.5, §4.8). Here it asks after each exchange, too.
+ * Periodically verifies that all members have the same state. The member with the lowest node ID sends a request, and
+ * each member computes a checksum when the request is delivered and compares it with the requester's (spec 60 §4.5,
+ * §4.8). Unlike pmxcfs, it also verifies after each exchange.
  */
 final class Verifier {
     private final StateMachine machine;
@@ -25,7 +26,7 @@ final class Verifier {
     private long id;
     private Epoch epoch = Epoch.NONE;
     private @Nullable Checksum own;
-    /** Whether a sum was wrong and none was right since. */
+    /** Whether the last checksum comparison failed. */
     private boolean hasDiffered;
 
     private boolean isToBeMended;
@@ -40,7 +41,7 @@ final class Verifier {
         last = now.elapsed();
     }
 
-    /** The members have changed: nothing is asked for. */
+    /** Cancels any outstanding verification after a membership change. */
     void reset() {
         id = counter;
         epoch = Epoch.NONE;
@@ -60,8 +61,8 @@ final class Verifier {
     }
 
     /**
-     * Whether joining anew, at once, is to mend a difference: asked for once. Where that has not mended one, each further exchange has
-     * all members wait for nothing, and there is a pause before the next.
+     * Returns whether the member should rejoin at once to fix a checksum mismatch, and clears that flag. If a rejoin
+     * did not fix the mismatch, each further exchange only makes all members wait, so the next one comes after a pause.
      */
     boolean takeMending() {
         boolean taken = isToBeMended;

@@ -3,7 +3,7 @@ package org.quorate.clusterfs.rrd;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The three kinds of files, with the columns of each (spec 60 §5.5). */
+/** The three kinds of RRD files, and the columns of each (spec 60 §5.5). */
 public enum RrdFormat {
     NODE(
             "pve-node-9.0",
@@ -18,12 +18,12 @@ public enum RrdFormat {
                     + " pressurememoryfull"),
     STORAGE("pve-storage-9.0", "total used", "", "");
 
-    /** Seconds between two values. */
+    /** The interval between two values, in seconds. */
     public static final int STEP = 60;
 
     private static final String LIMITS = ":120:0:U";
     private static final List<String> FUNCTIONS = List.of("AVERAGE", "MAX");
-    /** Steps in a row, and rows. */
+    /** The archives, each as the number of steps per row and the number of rows. */
     private static final List<String> ROWS = List.of("1:1440", "30:1440", "360:1440", "10080:570");
 
     private final String directory;
@@ -44,17 +44,17 @@ public enum RrdFormat {
         }
     }
 
-    /** Below that of all files. */
+    /** Returns the format's subdirectory within the RRD directory. */
     String directory() {
         return directory;
     }
 
-    /** How many values belong to a time. */
+    /** Returns the number of values per timestamp. */
     public int columns() {
         return sources.size();
     }
 
-    /** Data sources, then archives, as {@code rrdtool create} takes them. */
+    /** Returns the data sources followed by the archives, as arguments for {@code rrdtool create}. */
     public List<String> definitions() {
         List<String> all = new ArrayList<>(sources);
         for (String function : FUNCTIONS) {

@@ -9,21 +9,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of one time for one file.
+ * The values of one timestamp for one RRD file.
  *
- * @param file below the directory of all files
- * @param format of the file
- * @param values the time and what belongs to it, as {@code rrdtool update} takes them
+ * @param file the path relative to the RRD directory
+ * @param format the format of the file
+ * @param values the timestamp and its values, in the syntax of {@code rrdtool update}
  */
 public record RrdSample(String file, RrdFormat format, String values) {
-    /** A key's form: what it begins with, and how many values, of the moment only, are in front of the time. */
+    /** The form of a key: its pattern, and how many live values, which are not archived, precede the timestamp. */
     private record Form(Pattern key, RrdFormat format, int live, boolean old) {
         static Form of(String key, RrdFormat format, int live, boolean old) {
             return new Form(Pattern.compile(key), format, live, old);
         }
     }
 
-    /** A name that leads nowhere else, means nothing to whom it is told, and is text. */
+    /**
+     * Matches a name that is valid text, cannot escape its directory, and has no characters that are special to the RRD
+     * programs.
+     */
     private static final String NAME = "(?!\\.{1,2}(?:/|$))[^/\\s\\p{Cntrl}\"'\\\\\uD800-\uDFFF]+";
 
     private static final String VERSION = "([^/]*)/";
@@ -36,18 +39,18 @@ public record RrdSample(String file, RrdFormat format, String values) {
             Form.of("pve-storage-" + VERSION + "(" + NAME + "/" + NAME + ")", RrdFormat.STORAGE, 0, false));
 
     private static final String OWN_VERSION = "9.0";
-    /** What versions before 9.0 did not have yet. */
+    /** The number of columns that versions before 9.0 did not have. */
     private static final int YOUNGER_COLUMNS = 7;
 
     private static final Pattern VALUES = Pattern.compile("[-+.:0-9A-Za-z]*");
     private static final String UNKNOWN = "U";
 
     /**
-     * What a key's value says.
+     * Parses a status key and its value.
      *
      * @param name the key without {@code rrd/}
-     * @param text its value: values of the moment, the time, values, separated by colons
-     * @return null if the key is none of the forms
+     * @param text the value: live values, the timestamp and the archived values, separated by colons
+     * @return null if the key has none of the known forms
      */
     public static @Nullable RrdSample of(String name, String text) {
         for (Form form : FORMS) {
@@ -75,7 +78,10 @@ public record RrdSample(String file, RrdFormat format, String values) {
         return String.join(":", kept);
     }
 
-    /** Whether there is a time with values, in characters that numbers have; programs that update say what else is wrong. */
+    /**
+     * Returns whether there is a timestamp with values, in characters that can occur in numbers. The RRD programs
+     * report any other error.
+     */
     public boolean isWellFormed() {
         return values.contains(":") && VALUES.matcher(values).matches();
     }

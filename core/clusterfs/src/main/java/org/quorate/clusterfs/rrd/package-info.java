@@ -1,4 +1,7 @@
-/** What goes into files of round robin data bases: which file, with which columns, and the values (spec 60 §5.5). */
+/**
+ * Maps status values to round-robin database (RRD) files: which file, with which columns, and which values (spec 60
+ * §5.5).
+ */
 @NullMarked
 package org.quorate.clusterfs.rrd;
 

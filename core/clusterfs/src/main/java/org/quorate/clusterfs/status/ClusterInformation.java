@@ -3,11 +3,11 @@ package org.quorate.clusterfs.status;
 import java.util.List;
 
 /**
- * The cluster as its configuration names it (spec 60 §5.2).
+ * The cluster as its configuration describes it (spec 60 §5.2).
  *
- * @param name of the cluster
- * @param version of its configuration, unsigned
- * @param nodes in the order of the configuration
+ * @param name the cluster name
+ * @param version the version of the configuration, unsigned
+ * @param nodes the nodes in the order of the configuration
  */
 public record ClusterInformation(String name, long version, List<Node> nodes) {
     /** Copies the list. */
@@ -16,7 +16,7 @@ public record ClusterInformation(String name, long version, List<Node> nodes) {
     }
 
     /**
-     * A node.
+     * A node in the configuration.
      *
      * @param nodeId unsigned, not 0
      * @param votes unsigned

@@ -18,13 +18,14 @@ import org.quorate.clusterfs.message.ClusterLogBuffer;
 import org.quorate.clusterfs.message.LogEntry;
 
 /**
- * What people and programs have done, of all nodes (spec 60 §5.4). It holds as many entries as its buffer has room for, the newest.
+ * The cluster log, which records the actions of users and programs on all nodes (spec 60 §5.4). It keeps the newest
+ * entries that fit into its buffer.
  */
 public final class ClusterLog {
-    /** What is shown if nobody says how many. */
+    /** The number of entries shown by default. */
     public static final int SHOWN = 50;
 
-    /** By time, node and count, as all nodes order them: differences, as signed numbers. */
+    /** The order that all nodes use: by time, node digest and uid, each compared by its signed difference. */
     private static final Comparator<LogEntry> ORDER = (a, b) -> {
         int byTime = a.time() - b.time();
         if (byTime != 0) {
@@ -37,14 +38,14 @@ public final class ClusterLog {
     private static final int LARGEST_NAME = 254;
     private static final int LARGEST_PRIORITY = 7;
 
-    /** Room of the merged entries in a buffer, in bytes. */
+    /** The space for merged entries in a buffer, in bytes. */
     private static final int MERGED = ClusterLogBuffer.SIZE - 8 - LogEntry.LARGEST;
 
     private record Last(int time, int uid) {}
 
     private final LogSink log;
 
-    /** In the order in which they came, oldest first; what is behind the room of a buffer has been dropped. */
+    /** The entries in order of arrival, oldest first. Entries that no longer fit into a buffer have been dropped. */
     private List<LogEntry> entries = new ArrayList<>();
 
     private final Map<Long, Last> newest = new HashMap<>();
@@ -55,15 +56,16 @@ public final class ClusterLog {
     }
 
     /**
-     * An entry of this node, not yet inserted. Names that are too long are cut, and the message is escaped and cut.
+     * Creates an entry of this node without inserting it. Overlong names are truncated, and the message is escaped and
+     * truncated.
      *
-     * @param ident who it is about, UTF-8 by convention as all texts
-     * @param priority syslog's, 0..7
-     * @param pid of the client
+     * @param ident the user that the entry is about; UTF-8 by convention, like all texts
+     * @param priority the syslog priority, 0..7
+     * @param pid the client's pid
      */
     LogEntry make(byte[] node, byte[] ident, byte[] tag, int pid, int priority, int time, byte[] message) {
         if (priority < 0 || priority > LARGEST_PRIORITY) {
-            throw new IllegalArgumentException("a priority is 0 to 7, not " + priority);
+            throw new IllegalArgumentException("the priority must be 0 to 7, not " + priority);
         }
         byte[] nodeBytes = cut(node);
         byte[] identBytes = cut(ident);
@@ -87,7 +89,7 @@ public final class ClusterLog {
         return bytes.length > LARGEST_NAME ? Arrays.copyOf(bytes, LARGEST_NAME) : bytes;
     }
 
-    /** Takes an entry unless it or a later one of its node is there. */
+    /** Inserts an entry unless the log already has it or a later entry of the same node. */
     void insert(LogEntry entry) {
         if (isNew(entry)) {
             entries.add(entry);
@@ -123,7 +125,7 @@ public final class ClusterLog {
         return (entry.length() + 7) & ~7;
     }
 
-    /** The log as it is sent to the others, sorted. */
+    /** Returns the sorted log in the form that is sent to other members. */
     byte[] encode() {
         TreeSet<LogEntry> sorted = new TreeSet<>(ORDER);
         sorted.addAll(entries);
@@ -131,9 +133,9 @@ public final class ClusterLog {
     }
 
     /**
-     * Takes what the others have, so that all members have the same.
+     * Merges in the logs of the other members, so that all members have the same log.
      *
-     * @param others newest first, each
+     * @param others the logs, each with the newest entry first
      */
     void merge(List<List<LogEntry>> others) {
         TreeSet<LogEntry> all = new TreeSet<>(ORDER);
@@ -154,9 +156,9 @@ public final class ClusterLog {
     }
 
     /**
-     * The newest entries as JSON, the newest first.
+     * Returns the newest entries as JSON, newest first.
      *
-     * @param user whose entries alone are shown; all if empty
+     * @param user only this user's entries are shown; all entries if empty
      */
     String json(int most, byte[] user) {
         long digest = LogEntry.digest(user);

@@ -4,15 +4,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Texts as logs show them: printable ASCII only (spec 60 §5.4.2). */
+/** Escapes texts to printable ASCII for logs (spec 60 §5.4.2). */
 public final class LogText {
     private LogText() {}
 
     /**
-     * Escapes what is not printable ASCII.
+     * Escapes all characters that are not printable ASCII.
      *
-     * @param quotes whether quotes are escaped, too, as in the cluster log
-     * @param most characters after which it stops; a last escape may go beyond
+     * @param quotes whether quotes are escaped too, as in the cluster log
+     * @param most the number of characters after which the output stops; the last escape sequence may exceed it
      */
     public static String escaped(byte[] text, boolean quotes, int most) {
         StringBuilder out = new StringBuilder(Math.min(text.length, most) + 8);

@@ -24,11 +24,11 @@ import org.quorate.clusterfs.tree.GuestList;
 import org.quorate.clusterfs.tree.Tree;
 
 /**
- * What this node knows of all nodes: the cluster's members, their keys and values, the log, round robin values (spec 60 §5.2), and the
- * texts of the generated files (spec 60 §5.3).
+ * Holds what this node knows about all nodes: the cluster's members, their keys and values, the cluster log and the RRD
+ * values (spec 60 §5.2). It also renders the generated files (spec 60 §5.3).
  */
 public final class NodeStatus {
-    /** Of round robin values: what is older is not shown. */
+    /** The age in seconds after which RRD values are no longer shown. */
     private static final long RRD_SECONDS = 300;
 
     private static final String RRD = "rrd/";
@@ -57,11 +57,11 @@ public final class NodeStatus {
     private int clusterVersion;
 
     /**
-     * The status at the start of a process.
+     * Creates the status of a process that has just started.
      *
      * @param node this node's name
      * @param startTime seconds since 1970
-     * @param pid this process's, for the first entry of the log
+     * @param pid this process's pid, for the first entry of the log
      */
     public NodeStatus(String node, long startTime, int pid, LogSink log) {
         this.node = node;
@@ -77,12 +77,12 @@ public final class NodeStatus {
                 "starting cluster log".getBytes(UTF_8));
     }
 
-    /** Who keeps values for round robin data bases from now on. */
+    /** Sets the listener that stores RRD values from now on. */
     public void keepSamplesBy(SampleListener listener) {
         sampleListener = listener;
     }
 
-    /** This node's name. */
+    /** Returns this node's name. */
     public String node() {
         return node;
     }
@@ -94,11 +94,11 @@ public final class NodeStatus {
     /**
      * Adds an entry of this node to the log.
      *
-     * @param ident who did it; UTF-8 by convention, as the other texts
-     * @param pid of the client
-     * @param priority syslog's, 0..7
+     * @param ident the acting user; UTF-8 by convention, like the other texts
+     * @param pid the client's pid
+     * @param priority the syslog priority, 0..7
      * @param time seconds since 1970
-     * @return what to send to the other nodes
+     * @return the entry to send to the other nodes
      */
     public LogEntry logged(byte[] ident, byte[] tag, int pid, int priority, int time, byte[] message) {
         LogEntry entry = clusterLog.make(node.getBytes(UTF_8), ident, tag, pid, priority, time, message);
@@ -106,7 +106,7 @@ public final class NodeStatus {
         return entry;
     }
 
-    /** The configuration names the cluster like this now. */
+    /** Updates the cluster information after a configuration change. */
     public void clusterChanged(ClusterInformation information) {
         cluster = information;
         clusterVersion++;
@@ -122,7 +122,7 @@ public final class NodeStatus {
                         .formatted(information.name(), Long.toUnsignedString(information.version())));
     }
 
-    /** These nodes are in the status group. */
+    /** Sets the nodes that are in the status group. */
     void onlineChanged(Set<Integer> nodeIds) {
         online.clear();
         online.addAll(nodeIds);
@@ -131,7 +131,7 @@ public final class NodeStatus {
         }
     }
 
-    /** The keys of this node, to be sent to who is new. */
+    /** Returns this node's keys, which are sent to new members. */
     Map<String, byte[]> ownKeys() {
         Map<String, byte[]> keys = new LinkedHashMap<>();
         own.forEach((key, value) -> keys.put(key, value.value()));
@@ -141,10 +141,10 @@ public final class NodeStatus {
     /**
      * Sets a key of this node.
      *
-     * @param key as {@link SurrogateEscape} writes it
-     * @param value empty to remove it; not to be changed afterwards
-     * @param elapsed seconds by a clock that only goes forward
-     * @return whether the value is one that the key may have
+     * @param key as encoded by {@link SurrogateEscape}
+     * @param value empty to remove the key; must not be modified afterwards
+     * @param elapsed seconds on a monotonic clock
+     * @return whether the value is valid for the key
      */
     public boolean setOwn(String key, byte[] value, long elapsed) {
         if (value.length > StatusUpdate.LARGEST_VALUE) {
@@ -154,10 +154,10 @@ public final class NodeStatus {
     }
 
     /**
-     * What a node has set. Round robin values and addresses are kept elsewhere and are not found.
+     * Returns the value that a node has set. RRD values and addresses are stored separately and are not found here.
      *
-     * @param name of the node; this one's if empty
-     * @param key as {@link SurrogateEscape} writes it
+     * @param name the node's name; empty for this node
+     * @param key as encoded by {@link SurrogateEscape}
      */
     public Optional<byte[]> value(String name, String key) {
         Map<String, Value> table = name.isEmpty() || name.equals(node) ? own : tableOf(name);
@@ -165,9 +165,10 @@ public final class NodeStatus {
     }
 
     /**
-     * What the other nodes of the status group have set a key to, by their names; nodes that have not set it are not named.
+     * Returns the values that the other nodes in the status group have for a key, by node name. Nodes that have not set
+     * it are omitted.
      *
-     * @param key as {@link SurrogateEscape} writes it
+     * @param key as encoded by {@link SurrogateEscape}
      */
     public Map<String, byte[]> valuesOfOthers(String key) {
         Map<String, byte[]> values = new LinkedHashMap<>();
@@ -194,16 +195,16 @@ public final class NodeStatus {
                         .orElse(Map.of());
     }
 
-    /** This node's address as a client has set it. */
+    /** Returns this node's address, if a client has set it. */
     Optional<String> ownAddress() {
         return Optional.ofNullable(addresses.get(node));
     }
 
-    /** A key that another node has set; of nodes that the configuration does not name nothing is kept. */
+    /** Stores a key that another node has set. Keys of nodes that are not in the configuration are dropped. */
     void setRemote(int nodeId, String key, byte[] value, long elapsed) {
         String name = nameOf(nodeId);
         if (name != null) {
-            // a node is shown once it has a table, and neither addresses nor samples make it one
+            // A node is listed once it has a key table, and addresses and samples must not create that table.
             set(key, value, name, () -> remote.computeIfAbsent(nodeId, id -> new LinkedHashMap<>()), elapsed);
         }
     }
@@ -246,7 +247,7 @@ public final class NodeStatus {
         return true;
     }
 
-    /** A text that ends with a NUL, or null and a line for what is none. */
+    /** Decodes a NUL-terminated text. If the value is invalid, it logs a line and returns null. */
     private @Nullable String terminated(byte[] value, int most, String where) {
         if (value.length == 0 || value.length > most || value[value.length - 1] != 0) {
             String data = where.startsWith("rrd") ? "data" : "ip";
@@ -267,7 +268,7 @@ public final class NodeStatus {
 
     // ---- the generated files
 
-    /** {@code .version}. */
+    /** Returns the content of {@code .version}. */
     public String versionText(Tree tree) {
         StringBuilder text = new StringBuilder("{\n\"starttime\": ")
                 .append(startTime)
@@ -307,7 +308,7 @@ public final class NodeStatus {
         return "\"" + name + "\": {\n" + lines + "}\n";
     }
 
-    /** {@code .members}. */
+    /** Returns the content of {@code .members}. */
     public String membersText(boolean quorate) {
         ClusterInformation shown = cluster;
         if (shown == null || shown.nodes().isEmpty()) {
@@ -348,7 +349,7 @@ public final class NodeStatus {
                         address == null ? "" : ", \"ip\": \"" + address + "\"");
     }
 
-    /** {@code .vmlist}. */
+    /** Returns the content of {@code .vmlist}. */
     public static String guestsText(GuestList guests) {
         String head = "{\n\"version\": " + Integer.toUnsignedString(guests.version());
         if (guests.guests().isEmpty()) {
@@ -364,24 +365,24 @@ public final class NodeStatus {
                 .formatted(guest.vmid(), guest.node(), guest.type().word(), guest.version());
     }
 
-    /** {@code .clusterlog}. */
+    /** Returns the content of {@code .clusterlog}. */
     public String clusterLogText() {
         return clusterLogText(ClusterLog.SHOWN, EVERYBODY);
     }
 
     /**
-     * So many of the newest entries.
+     * Returns at most {@code most} of the newest log entries.
      *
-     * @param user whose entries alone are shown; all if empty
+     * @param user only this user's entries are shown; all entries if empty
      */
     public String clusterLogText(int most, byte[] user) {
         return clusterLog.json(most, user);
     }
 
     /**
-     * {@code .rrd}.
+     * Returns the content of {@code .rrd}.
      *
-     * @param elapsed seconds by a clock that only goes forward
+     * @param elapsed seconds on a monotonic clock
      */
     public String rrdText(long elapsed) {
         samples.values().removeIf(sample -> elapsed - sample.since() > RRD_SECONDS);

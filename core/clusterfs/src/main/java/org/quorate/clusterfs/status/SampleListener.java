@@ -1,16 +1,16 @@
 package org.quorate.clusterfs.status;
 
-/** Told of values for round robin data bases, of this node and of the others. Must not wait. */
+/** Receives the RRD values of this node and of the others. It must not block. */
 @FunctionalInterface
 public interface SampleListener {
-    /** Nobody keeps them. */
+    /** A listener that discards all values. */
     SampleListener NONE = (name, text) -> {};
 
     /**
-     * Values came.
+     * Receives new values.
      *
-     * @param name of the key, without {@code rrd/}
-     * @param text its value, without the NUL
+     * @param name the key without {@code rrd/}
+     * @param text the key's value, without the NUL
      */
     void sampled(String name, String text);
 }

@@ -23,8 +23,8 @@ import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Result;
 
 /**
- * The status of nodes as what {@code pve_kvstore_v1} is for (spec 60 §5.1): members merge their logs, and tell each other their keys.
- * Nothing here needs quorum, and no member ever has to catch up.
+ * Replicates node status in the group {@code pve_kvstore_v1} (spec 60 §5.1). Members merge their logs and send each
+ * other their keys. Nothing here needs quorum, and no member ever has to catch up.
  */
 public final class StatusReplication implements Application {
     private final NodeStatus status;
@@ -32,9 +32,9 @@ public final class StatusReplication implements Application {
     private final LogSink log;
 
     /**
-     * Replicates a node's status.
+     * Creates the replication of a node's status.
      *
-     * @param address of this node, as the others show it until a client sets another one
+     * @param address this node's address, which other nodes display until a client sets another one
      */
     public StatusReplication(NodeStatus status, String address, LogSink log) {
         this.status = status;
@@ -78,7 +78,7 @@ public final class StatusReplication implements Application {
         return false;
     }
 
-    /** There is never anything to commit. */
+    /** Makes the member rejoin, because this group never has updates to commit. */
     @Override
     public Delivery.Next commitUpdates(Group group) {
         return Delivery.Next.REJOIN;

@@ -4,25 +4,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node of a group does with a caller's request before it is sent to the group: answers it at once, or says what to send
- * (spec 60 §4.7).
+ * Checks a caller's request before it is sent to the group, and either answers it at once or decides what to send (spec
+ * 60 §4.7).
  *
- * <p>It answers itself what harms a real node: a rename onto itself, a rename over an empty directory that cannot be done, growing
- * an empty file by truncate (docs/operating/differences.md 15). What it knows may be old by the time the group delivers; then every node still
- * comes to the same tree.
+ * <p>It handles locally the requests that would harm a pmxcfs node: a rename onto itself, an impossible rename over an
+ * empty directory, and growing an empty file by truncate (docs/operating/differences.md 15). Its view may be out of
+ * date by the time the group delivers the message, but every node still arrives at the same tree.
  */
 public final class Admission {
-    /** Either an answer or something to send. */
+    /** Either an immediate answer or operations to send. */
     public sealed interface Decision {}
 
-    /** The caller's answer; nothing is sent. */
+    /** An immediate answer for the caller; nothing is sent. */
     public record Answer(Result result) implements Decision {}
 
     /**
-     * What is sent, in this order.
+     * The operations to send, in this order.
      *
-     * @param ahead sent without waiting for it
-     * @param awaited whose result is the caller's; of a truncate, whatever count it has stands for 0
+     * @param ahead the operations that are sent without waiting for their results
+     * @param awaited the operation whose result the caller gets; for a truncate, any byte count stands for 0
      */
     public record Send(List<Operation> ahead, Operation awaited) implements Decision {}
 
@@ -33,7 +33,7 @@ public final class Admission {
     }
 
     /**
-     * Decides.
+     * Decides how to handle an operation.
      *
      * @param quorate whether the node's partition may write
      */
@@ -56,7 +56,10 @@ public final class Admission {
         };
     }
 
-    /** Why there is no room for what the operation adds, or null. A tree that is beyond a limit may do all but grow. */
+    /**
+     * Returns the error if there is no space for what the operation adds, or null. A tree that exceeds a limit may
+     * change but not grow.
+     */
     private @Nullable Errno lackOfRoom(Operation operation) {
         return switch (operation) {
             case Operation.Create create -> lackOfRoomForEntry(create.path());
@@ -106,7 +109,7 @@ public final class Admission {
         return send(rename);
     }
 
-    /** Zeros up to the wanted size come with its last byte, written. */
+    /** Decides on a write. An empty file is grown by writing its new last byte, which fills the rest with zeros. */
     private Decision decideWrite(Operation.Write write) {
         @Nullable Entry file = tree.find(write.path());
         boolean growsWithoutBytes = write.data().length == 0

@@ -7,9 +7,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
-/** A SHA-256 sum: of an entry, of the index, of the whole tree (spec 60 §4.4). */
+/** The SHA-256 checksum of an entry, of the index or of the whole tree (spec 60 §4.4). */
 public final class Checksum {
-    /** Length in bytes. */
+    /** The length of a checksum, in bytes. */
     public static final int LENGTH = 32;
 
     private final byte[] bytes;
@@ -19,9 +19,9 @@ public final class Checksum {
     }
 
     /**
-     * The sum that is at {@code offset}.
+     * Reads the checksum at {@code offset}.
      *
-     * @throws IndexOutOfBoundsException if fewer than 32 bytes are there
+     * @throws IndexOutOfBoundsException if fewer than 32 bytes remain
      */
     public static Checksum at(byte[] buffer, int offset) {
         if (offset < 0 || offset > buffer.length - LENGTH) {
@@ -30,12 +30,12 @@ public final class Checksum {
         return new Checksum(Arrays.copyOfRange(buffer, offset, offset + LENGTH));
     }
 
-    /** Reads what {@link #hex()} prints. */
+    /** Parses the output of {@link #hex()}. */
     public static Checksum ofHex(String hex) {
         return at(HexFormat.of().parseHex(hex), 0);
     }
 
-    /** The sum of these bytes. */
+    /** Computes the checksum of these bytes. */
     public static Checksum of(byte[] data) {
         return finish(begin(), data);
     }
@@ -60,12 +60,12 @@ public final class Checksum {
         System.arraycopy(bytes, 0, target, offset, LENGTH);
     }
 
-    /** The first 8 bytes, little-endian, as log lines show a sum. */
+    /** Returns the first 8 bytes as a little-endian number, which is how log lines show a checksum. */
     public long firstWord() {
         return Endian.LITTLE.getLong(bytes, 0);
     }
 
-    /** 64 lower-case digits. */
+    /** Returns the checksum as 64 lower-case hexadecimal digits. */
     public String hex() {
         return HexFormat.of().formatHex(bytes);
     }

@@ -4,17 +4,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes one content of another.
+ * The difference between two versions of a file's content.
  *
- * @param prefix how many bytes of the beginning stay
- * @param suffix how many of the end stay; the two do not overlap, before or after
- * @param middle what comes between them; not to be changed afterwards
+ * @param prefix the number of leading bytes that are kept
+ * @param suffix the number of trailing bytes that are kept; it overlaps the prefix in neither version
+ * @param middle the new bytes between them; must not be modified afterwards
  */
 public record ContentChange(int prefix, int suffix, byte[] middle) {
     private static final int STRIDE = 4096;
     private static final byte[] NOTHING = {};
 
-    /** From the content of one version, nothing if there is none, to that of another. */
+    /** Computes the difference between two versions. A null {@code before} counts as empty. */
     public static ContentChange between(@Nullable Entry before, Entry after) {
         byte[] old = before == null ? NOTHING : before.data();
         byte[] now = after.data();
@@ -42,25 +42,25 @@ public record ContentChange(int prefix, int suffix, byte[] middle) {
         return common;
     }
 
-    /** Whether it can be made of a content of {@code size} bytes. */
+    /** Returns whether the difference can be applied to a content of {@code size} bytes. */
     public boolean fits(int size) {
         return prefix >= 0 && suffix >= 0 && prefix <= size && suffix <= size - prefix;
     }
 
-    /** Whether it leaves a content of {@code size} bytes as it is. */
+    /** Returns whether it leaves a content of {@code size} bytes unchanged. */
     public boolean isNone(int size) {
         return middle.length == 0 && prefix + suffix == size;
     }
 
     /**
-     * The content after the change.
+     * Returns the content after the change.
      *
-     * @throws IllegalArgumentException if it does not fit
+     * @throws IllegalArgumentException if the old content is too short
      */
     public byte[] applyTo(byte[] old) {
         if (!fits(old.length)) {
             throw new IllegalArgumentException(
-                    "%d bytes of the beginning and %d of the end of %d".formatted(prefix, suffix, old.length));
+                    "cannot keep %d leading and %d trailing bytes of %d".formatted(prefix, suffix, old.length));
         }
         byte[] now = Arrays.copyOf(old, prefix + middle.length + suffix);
         System.arraycopy(middle, 0, now, prefix, middle.length);

@@ -1,14 +1,17 @@
 package org.quorate.clusterfs.tree;
 
-/** Stored entries do not make a tree. The message is the original's log line for it, where it has one (spec 60 §3.4). */
+/**
+ * Thrown if the stored entries do not form a valid tree. The message is pmxcfs's log line for the defect, where it has
+ * one (spec 60 §3.4).
+ */
 public final class DamagedTreeException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Where nobody knows what is lost: only what loses nothing, wherever the tree may still be. */
+    /** The advice for when it is unknown what is lost. It suggests only steps that destroy no copy of the data. */
     public static final String REMEDY =
-            "keep the file, whatever you do. If other nodes of the cluster run, move it and the folder 'changes' elsewhere and"
-                    + " start: the tree comes from them. If not, restore a backup by 'quorate fs restore', which keeps what is"
-                    + " there";
+            "do not delete the file. If other nodes of the cluster are running, move the file and the directory 'changes'"
+                    + " elsewhere and start again: this node then copies the data from them. Otherwise restore a backup with"
+                    + " 'quorate fs restore', which saves the current files first";
 
     private final String remedy;
 
@@ -17,7 +20,7 @@ public final class DamagedTreeException extends Exception {
         this.remedy = remedy;
     }
 
-    /** What somebody who has this data base can do. */
+    /** Returns advice on what the operator can do about this database. */
     public String remedy() {
         return remedy;
     }

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
-/** A file or directory at one version (spec 60 §2.1). Never changes. */
+/** An immutable version of a file or directory (spec 60 §2.1). */
 public final class Entry {
-    /** Inode of the root and of its parent. */
+    /** The inode of the root, which is also its own parent. */
     public static final long ROOT_INODE = 0;
 
     private static final byte[] NO_DATA = {};
 
-    /** Of memory, for an entry without a content; measured with 262144 empty files. */
+    /** The memory that an entry needs without its content, in bytes; measured with 262144 empty files. */
     public static final int OVERHEAD = 700;
 
     private final long inode;
@@ -24,7 +24,7 @@ public final class Entry {
     private final EntryType type;
     private final FileName name;
     private final byte[] data;
-    /** Computed when first asked for; several threads may come to the same value. */
+    /** The digest, computed on first use. Several threads may compute the same value. */
     private @Nullable Checksum indexDigest;
 
     private Entry(
@@ -57,21 +57,24 @@ public final class Entry {
     }
 
     /**
-     * A regular file.
+     * Creates a regular file.
      *
-     * @param data not to be changed afterwards
+     * @param data must not be modified afterwards
      */
     public static Entry file(long inode, long parent, long version, int writer, int mtime, FileName name, byte[] data) {
         return new Entry(inode, parent, version, writer, mtime, data.length, EntryType.FILE, name, data);
     }
 
-    /** The state that real nodes are in after a truncate() that grows an empty file: a size, but no data (spec 60 §2.4.1). */
+    /**
+     * Creates a file with a size but no data, which is the state that pmxcfs is in after a truncate() that grows an
+     * empty file (spec 60 §2.4.1).
+     */
     static Entry fileWithoutData(
             long inode, long parent, long version, int writer, int mtime, FileName name, int size) {
         return new Entry(inode, parent, version, writer, mtime, size, EntryType.FILE, name, NO_DATA);
     }
 
-    /** The same after a change by {@code writer}. */
+    /** Returns a copy with the version, writer and mtime of a new change. */
     Entry touched(long newVersion, int newWriter, int newMtime) {
         return new Entry(inode, parent, newVersion, newWriter, newMtime, size, type, name, data);
     }
@@ -84,32 +87,35 @@ public final class Entry {
         return new Entry(inode, parent, version, writer, mtime, newSize, type, name, newData);
     }
 
-    /** The root's version at creation; never used again, kept across renames. Unsigned. */
+    /**
+     * Returns the inode, which is the root's version at creation. It is unsigned, never reused, and kept across
+     * renames.
+     */
     public long inode() {
         return inode;
     }
 
-    /** Inode of the directory it is in. */
+    /** Returns the inode of the parent directory. */
     public long parent() {
         return parent;
     }
 
-    /** The root's version at its last change. Unsigned. */
+    /** Returns the root's version at this entry's last change, unsigned. */
     public long version() {
         return version;
     }
 
-    /** Nodeid of who made the last change; unsigned. */
+    /** Returns the ID of the node that made the last change, unsigned. */
     public int writer() {
         return writer;
     }
 
-    /** Seconds since 1970, unsigned. */
+    /** Returns the modification time in seconds since 1970, unsigned. */
     public int mtime() {
         return mtime;
     }
 
-    /** In bytes; 0 for a directory. */
+    /** Returns the size in bytes; 0 for a directory. */
     public int size() {
         return size;
     }
@@ -126,7 +132,7 @@ public final class Entry {
         return name;
     }
 
-    /** A copy of up to {@code count} bytes from {@code offset} on; empty behind the end. */
+    /** Returns a copy of up to {@code count} bytes starting at {@code offset}; empty beyond the end. */
     public byte[] read(int offset, int count) {
         if (offset < 0 || count < 0) {
             throw new IllegalArgumentException("cannot read " + count + " bytes at " + offset);
@@ -139,27 +145,27 @@ public final class Entry {
         return part;
     }
 
-    /** A copy of the whole content. */
+    /** Returns a copy of the whole content. */
     public byte[] content() {
         return read(0, size);
     }
 
-    /** Whether there are bytes to hash, send and store: not so for a size without data. */
+    /** Returns whether there are bytes to hash, send and store. A file with a size but no data has none. */
     public boolean hasData() {
         return data.length > 0;
     }
 
-    /** About how many bytes of memory it takes, with all that refers to it. */
+    /** Returns the approximate memory use in bytes, including the structures that refer to the entry. */
     public long memory() {
         return OVERHEAD + 3L * name.length() + data.length;
     }
 
-    /** The array itself: not to be changed, and not to leave the package. */
+    /** Returns the internal array, which must not be modified or leave the package. */
     byte[] data() {
         return data;
     }
 
-    /** What the index carries of this entry (spec 60 §4.4.1); does not cover its inode. */
+    /** Returns the entry's digest in the index (spec 60 §4.4.1). It does not cover the inode. */
     public Checksum indexDigest() {
         Checksum known = indexDigest;
         if (known == null) {
@@ -171,14 +177,14 @@ public final class Entry {
         return known;
     }
 
-    /** By which a lock is known to be still the same: covers its inode too (spec 60 §4.4.2). */
+    /** Returns the checksum that shows whether a lock is unchanged. It also covers the inode (spec 60 §4.4.2). */
     public Checksum lockChecksum() {
         MessageDigest digest = Checksum.begin();
         hashInto(digest, true);
         return Checksum.finish(digest);
     }
 
-    /** The bytes of spec 60 §4.4.1, with the inode in front those of §4.4.2. */
+    /** Hashes the bytes of spec 60 §4.4.1, or with the inode in front those of §4.4.2. */
     void hashInto(MessageDigest digest, boolean withInode) {
         byte[] fixed = new byte[37];
         Endian.LITTLE.putLong(fixed, 0, inode);
@@ -197,7 +203,7 @@ public final class Entry {
         digest.update(data);
     }
 
-    /** Equal in all that is hashed and stored. */
+    /** Compares all fields that are hashed and stored. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Entry entry

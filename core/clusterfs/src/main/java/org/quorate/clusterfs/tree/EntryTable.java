@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All entries by inode, and the names in each directory. */
+/** Holds all entries by inode, and the names in each directory. */
 final class EntryTable {
-    /** Ascending as unsigned numbers, as index and checksum want them. */
+    /** The entries in ascending unsigned order of inode, which the index and the checksum require. */
     private final TreeMap<Long, Entry> entries = new TreeMap<>(Long::compareUnsigned);
 
     private final Map<Long, TreeMap<FileName, Entry>> directories = new HashMap<>();
@@ -42,7 +42,7 @@ final class EntryTable {
         return entries.get(inode);
     }
 
-    /** Finds what the path leads to, through directories only. */
+    /** Returns the entry at a path, or null. The lookup passes only through directories. */
     @Nullable
     Entry find(TreePath path) {
         Entry entry = root();
@@ -62,7 +62,7 @@ final class EntryTable {
         return children == null ? null : children.get(name);
     }
 
-    /** Ordered by name. */
+    /** Returns the children of a directory, ordered by name. */
     Collection<Entry> children(Entry directory) {
         TreeMap<FileName, Entry> children = directories.get(directory.inode());
         return children == null ? Collections.emptyList() : Collections.unmodifiableCollection(children.values());
@@ -72,7 +72,7 @@ final class EntryTable {
         return directories.containsKey(directory.inode());
     }
 
-    /** Adds an entry, or takes it in place of the older one with its inode, which may have been elsewhere. */
+    /** Adds an entry, or replaces the older entry with the same inode, which may have had another path. */
     void put(Entry entry) {
         remove(entry.inode());
         entries.put(entry.inode(), entry);
@@ -94,7 +94,7 @@ final class EntryTable {
         }
     }
 
-    /** All of them, the root too, ascending by inode. */
+    /** Returns all entries, including the root, in ascending order of inode. */
     Collection<Entry> ascending() {
         return Collections.unmodifiableCollection(entries.values());
     }
@@ -103,17 +103,17 @@ final class EntryTable {
         return Collections.unmodifiableNavigableMap(entries);
     }
 
-    /** Sum of all sizes. */
+    /** Returns the sum of all sizes. */
     long bytes() {
         return bytes;
     }
 
-    /** About how much memory all of them take. */
+    /** Returns the approximate memory use of all entries, in bytes. */
     long memory() {
         return memory;
     }
 
-    /** An entry that no path leads to, because its directories are below each other; null if there is none. */
+    /** Returns an entry that no path leads to because its parent directories form a cycle, or null if there is none. */
     @Nullable
     Entry unreachable() {
         Set<Long> reached = new HashSet<>();

@@ -2,7 +2,7 @@ package org.quorate.clusterfs.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** Kind of an entry, with the number of {@code d_type} that is hashed, stored and sent (spec 60 §2.1). */
+/** The type of an entry, with the {@code d_type} number that is hashed, stored and sent (spec 60 §2.1). */
 public enum EntryType {
     DIRECTORY(4),
     FILE(8);
@@ -17,7 +17,7 @@ public enum EntryType {
         return number;
     }
 
-    /** The type with this number, or null if there is none. */
+    /** Returns the type with this number, or null if there is none. */
     public static @Nullable EntryType ofNumber(int number) {
         return switch (number) {
             case 4 -> DIRECTORY;

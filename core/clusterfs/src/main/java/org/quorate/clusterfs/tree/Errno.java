@@ -1,6 +1,6 @@
 package org.quorate.clusterfs.tree;
 
-/** The error numbers the file system answers with, Linux's. */
+/** The Linux error numbers that the file system returns. */
 public enum Errno {
     EPERM(1),
     ENOENT(2),
@@ -23,7 +23,7 @@ public enum Errno {
         this.number = number;
     }
 
-    /** The number, positive. */
+    /** Returns the positive error number. */
     public int number() {
         return number;
     }

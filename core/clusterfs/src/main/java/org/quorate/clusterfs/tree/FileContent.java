@@ -2,7 +2,7 @@ package org.quorate.clusterfs.tree;
 
 import java.util.Arrays;
 
-/** What a write makes of a file's content (spec 60 §2.4.1). */
+/** Applies a write to a file's content (spec 60 §2.4.1). */
 final class FileContent {
     private FileContent() {}
 
@@ -10,18 +10,18 @@ final class FileContent {
         return Integer.toUnsignedLong(write.offset()) + write.data().length > Usage.LARGEST_FILE;
     }
 
-    /** The file's size after the write. */
+    /** Returns the file's size after the write. */
     static int sizeAfter(Entry file, Operation.Write write) {
         int end = write.offset() + write.data().length;
         return write.truncate() || !file.hasData() ? end : Math.max(end, file.size());
     }
 
-    /** The entry after the write, which must be within the limit. */
+    /** Returns the entry after the write, which must not exceed the size limit. */
     static Entry write(Entry file, Operation.Write write) {
         byte[] data = write.data();
         int end = write.offset() + data.length;
         if (!file.hasData()) {
-            // Without bytes, an earlier size counts for nothing; truncating it to a size leaves a size without bytes.
+            // If the file has no data, its earlier size is ignored. Truncating it gives it a size but still no data.
             byte[] content = new byte[data.length == 0 ? 0 : end];
             System.arraycopy(data, 0, content, content.length - data.length, data.length);
             return file.withContent(end, content);

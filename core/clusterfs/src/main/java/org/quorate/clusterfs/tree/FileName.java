@@ -6,9 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 
 /**
- * A name in a directory: bytes, UTF-8 by convention only (spec 60 §2.2). Ordered by its bytes.
+ * A name in a directory. It consists of bytes that are UTF-8 by convention only (spec 60 §2.2), and is ordered by those
+ * bytes.
  *
- * <p>Kept as a string with one character for each byte, which has the equality and the order wanted.
+ * <p>It is stored as a string with one character per byte, which gives the required equality and order.
  */
 public final class FileName implements Comparable<FileName> {
     /** The root's name. */
@@ -24,7 +25,7 @@ public final class FileName implements Comparable<FileName> {
         return raw.isEmpty() ? EMPTY : new FileName(raw);
     }
 
-    /** The name with the bytes that {@link SurrogateEscape} makes of {@code name}. */
+    /** Returns the name whose bytes are the {@link SurrogateEscape} encoding of {@code name}. */
     public static FileName of(String name) {
         return of(SurrogateEscape.encode(name));
     }
@@ -45,7 +46,7 @@ public final class FileName implements Comparable<FileName> {
         return raw.isEmpty();
     }
 
-    /** Whether an entry may have it: not empty, {@code .} or {@code ..}. */
+    /** Returns whether an entry may have this name: it must not be empty, {@code .} or {@code ..}. */
     boolean isPermitted() {
         return !raw.isEmpty() && !raw.equals(".") && !raw.equals("..");
     }
@@ -65,7 +66,7 @@ public final class FileName implements Comparable<FileName> {
         return raw.hashCode();
     }
 
-    /** As {@link SurrogateEscape} writes it: {@link #of(String)} gives the same again. */
+    /** Decodes the name with {@link SurrogateEscape}, so that {@link #of(String)} restores it. */
     @Override
     public String toString() {
         return SurrogateEscape.decode(bytes());

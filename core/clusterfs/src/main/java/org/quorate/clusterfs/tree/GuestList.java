@@ -8,7 +8,7 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 
-/** Which guest is configured where: a guest number is there once in the cluster (spec 60 §2.5). */
+/** Tracks on which node each guest is configured. A VMID is unique in the cluster (spec 60 §2.5). */
 public final class GuestList {
     private static final TreePath NODES = TreePath.of("nodes");
 
@@ -21,22 +21,22 @@ public final class GuestList {
         this.log = log;
     }
 
-    /** Grows with every change; counts in this process only. */
+    /** Returns a counter that grows with every change. It is local to this process. */
     public int version() {
         return version;
     }
 
-    /** Ascending by number. */
+    /** Returns the guests in ascending order of VMID. */
     public List<Guest> guests() {
         return List.copyOf(guests.values());
     }
 
-    /** The guest with this number, or null if none is known. */
+    /** Returns the guest with this VMID, or null if there is none. */
     public @Nullable Guest guest(long vmid) {
         return guests.get(vmid);
     }
 
-    /** Whether its number is in use on another node or for another kind of guest. */
+    /** Returns whether the path's VMID is in use on another node or for another type of guest. */
     boolean isTakenFor(GuestPath path) {
         Guest guest = guests.get(path.vmid());
         return guest != null && !(guest.node().equals(path.node()) && guest.type() == path.type());
@@ -56,7 +56,7 @@ public final class GuestList {
         return new Guest(path.vmid(), path.node(), path.type(), ++lastGuestVersion);
     }
 
-    /** Takes all guests from the tree; false if a number is there twice. */
+    /** Rebuilds the list from the tree. Returns false if a VMID occurs twice. */
     boolean rebuild(EntryTable table) {
         boolean unique = true;
         TreeMap<Long, Guest> found = new TreeMap<>();

@@ -4,13 +4,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A path that is the configuration of a guest: {@code nodes/NODE/SUB/VMID.conf} (spec 60 §2.5). */
+/** The parsed path of a guest's configuration file: {@code nodes/NODE/SUB/VMID.conf} (spec 60 §2.5). */
 public record GuestPath(long vmid, String node, GuestType type) {
     private static final Pattern PATH = Pattern.compile(
             "nodes/([a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)/(qemu-server|openvz|lxc)/([1-9][0-9]{0,9})\\.conf");
     private static final long LARGEST_VMID = 0xFFFF_FFFFL;
 
-    /** What the path says, or null if it is that of another file. */
+    /** Parses a path. Returns null if it is not that of a guest's configuration. */
     public static @Nullable GuestPath of(TreePath path) {
         Matcher matcher = PATH.matcher(path.raw());
         if (!matcher.matches()) {

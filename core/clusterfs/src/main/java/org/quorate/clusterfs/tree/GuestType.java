@@ -3,7 +3,7 @@ package org.quorate.clusterfs.tree;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Kind of a guest, by the directory of its configuration (spec 60 §2.5). */
+/** The type of a guest, which follows from the directory of its configuration (spec 60 §2.5). */
 public enum GuestType {
     QEMU("qemu-server"),
     OPENVZ("openvz"),
@@ -15,12 +15,12 @@ public enum GuestType {
         this.directory = directory;
     }
 
-    /** Name of the directory in that of its node. */
+    /** Returns the name of the subdirectory within the node's directory. */
     public String directory() {
         return directory;
     }
 
-    /** As {@code .vmlist} shows it. */
+    /** Returns the type as {@code .vmlist} shows it. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

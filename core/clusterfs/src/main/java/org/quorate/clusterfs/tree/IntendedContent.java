@@ -4,20 +4,21 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a file has to hold after an append that was delivered when its end was elsewhere: the group's order with the append at the end.
- * What is delivered later becomes of it what becomes of the file.
+ * Tracks the content that a file should have after an append was delivered at an outdated offset. That content results
+ * from the group's order with the appended data at the end of the file. Changes delivered later are applied to it as
+ * they are to the file.
  */
 public final class IntendedContent {
     private final TreePath path;
     private final boolean fits;
     private Entry file;
-    /** Whether another file may have the path since, whose content is then what is wanted. */
+    /** Whether another file may have taken the path since. That file's content is then the intended one. */
     private boolean isReplaced;
 
     /**
-     * Begins with an append.
+     * Starts tracking with an append.
      *
-     * @param before the file when it was delivered
+     * @param before the file at the moment when the append was delivered
      */
     public IntendedContent(TreePath path, Entry before, byte[] appended) {
         this.path = path;
@@ -26,15 +27,15 @@ public final class IntendedContent {
         this.file = fits ? FileContent.write(before, write) : before;
     }
 
-    /** Whether the file has room for what was appended; if not, it stays as it was before. */
+    /** Returns whether the appended data fits into the file. If not, the intended content is the previous one. */
     public boolean fits() {
         return fits;
     }
 
     /**
-     * A change is delivered, which the tree has not taken yet.
+     * Observes a delivered change before it is applied to the tree.
      *
-     * @param isCorrection whether it is what {@link #correction} gave
+     * @param isCorrection whether the change is one that {@link #correction} returned
      */
     public void delivering(Operation operation, boolean isCorrection, Tree tree) {
         Entry now = isReplaced ? tree.find(path) : null;
@@ -60,7 +61,7 @@ public final class IntendedContent {
         }
     }
 
-    /** What to write so that the file holds it; empty if it does. */
+    /** Returns the write that gives the file the intended content, or empty if it already has it. */
     public Optional<Operation.Write> correction(Entry actual) {
         byte[] is = actual.content();
         byte[] wanted = file.content();

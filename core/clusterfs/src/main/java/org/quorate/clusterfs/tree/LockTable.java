@@ -6,9 +6,9 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 
-/** Since when this node has seen each lock unchanged, by its own clock (spec 60 §2.6). */
+/** Tracks since when this node has seen each lock unchanged, by its own clock (spec 60 §2.6). */
 final class LockTable {
-    /** A lock that was not renewed for longer may be taken away. */
+    /** The number of seconds without renewal after which a lock may be removed. */
     static final long LIFETIME_SECONDS = 120;
 
     private record Seen(long localSeconds, Checksum checksum) {}
@@ -32,7 +32,10 @@ final class LockTable {
         locks.clear();
     }
 
-    /** Whether the lock has been as it is for more than 120 s; one never seen like this starts now. */
+    /**
+     * Returns whether the lock has been unchanged for more than 120 s. The timer starts now if the lock is new or has
+     * changed.
+     */
     boolean isExpired(TreePath path, Checksum checksum, long localSeconds) {
         Seen seen = locks.get(path);
         if (seen == null) {

@@ -4,9 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts the changes of files that clients keep parsed copies of; {@code .version} shows the counts (spec 60 §5.3). */
+/**
+ * Counts the changes of the files that clients cache in parsed form. {@code .version} shows the counts (spec 60 §5.3).
+ */
 public final class ObservedFiles {
-    /** In the order in which they are shown. */
+    /** The paths of the files, in the order in which they are shown. */
     public static final List<String> NAMES = List.of(
             "corosync.conf",
             "corosync.conf.new",
@@ -58,7 +60,7 @@ public final class ObservedFiles {
         NAMES.forEach(name -> counts.put(TreePath.of(name), 1));
     }
 
-    /** In the order of {@code .version}; in this process only. */
+    /** Returns the counts in the order of {@code .version}. They are local to this process. */
     public Map<TreePath, Integer> counts() {
         return new LinkedHashMap<>(counts);
     }
@@ -71,7 +73,7 @@ public final class ObservedFiles {
         counts.replaceAll((observed, count) -> count + 1);
     }
 
-    /** After the import into a fresh data base all show 1. */
+    /** Resets all counts to 1, which is what they show after the import into a new database. */
     void reset() {
         counts.replaceAll((observed, count) -> 1);
     }

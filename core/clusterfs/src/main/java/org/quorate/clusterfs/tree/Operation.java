@@ -3,9 +3,9 @@ package org.quorate.clusterfs.tree;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** One change of the tree, as the mount asks for it and as it travels to every node (spec 60 §2.4, §4.6). */
+/** One change of the tree, as the mount requests it and as it is sent to every node (spec 60 §2.4, §4.6). */
 public sealed interface Operation {
-    /** What it is about; of a rename, the old path. */
+    /** Returns the affected path; for a rename, the old path. */
     TreePath path();
 
     record MakeDirectory(TreePath path) implements Operation {}
@@ -13,11 +13,11 @@ public sealed interface Operation {
     record Create(TreePath path) implements Operation {}
 
     /**
-     * Writes bytes at an offset, or truncates: then there are no bytes and {@code offset} is the new size.
+     * Writes bytes at an offset, or truncates. A truncate has no data, and {@code offset} is the new size.
      *
      * @param offset unsigned
-     * @param data not to be changed afterwards
-     * @param truncate whether the file ends behind the written bytes
+     * @param data must not be modified afterwards
+     * @param truncate whether the file ends after the written bytes
      */
     record Write(TreePath path, int offset, byte[] data, boolean truncate) implements Operation {
         /** This offset is far beyond the limit of a file, so a node that does not know atomic appends refuses them with EFBIG. */
@@ -32,12 +32,12 @@ public sealed interface Operation {
             return offset == END_OF_FILE;
         }
 
-        /** truncate(2). */
+        /** Returns the write that implements truncate(2). */
         public static Write truncateTo(TreePath path, int size) {
             return new Write(path, size, new byte[0], true);
         }
 
-        /** Whether it writes the same at the same place. */
+        /** Returns whether the other operation writes the same data at the same place. */
         public boolean isSameAs(Write other) {
             return path.equals(other.path)
                     && offset == other.offset
@@ -45,21 +45,23 @@ public sealed interface Operation {
                     && Arrays.equals(data, other.data);
         }
 
-        /** An append to a file as it is now; null if there is none. */
+        /** Returns a write at the current end of a file. {@code file} is null if the file does not exist. */
         public static Write atEnd(TreePath path, @Nullable Entry file, byte[] data) {
             return new Write(path, file == null ? 0 : file.size(), data, false);
         }
     }
 
-    /** Sets the time of change; renews a lock. */
+    /** Sets the modification time, which also renews a lock. */
     record SetMtime(TreePath path, int mtime) implements Operation {}
 
     record Rename(TreePath path, TreePath to) implements Operation {}
 
-    /** Of a file or an empty directory. */
+    /** Deletes a file or an empty directory. */
     record Delete(TreePath path) implements Operation {}
 
-    /** Asks the member with the lowest nodeid to remove a lock if it has expired; changes nothing itself. */
+    /**
+     * Asks the member with the lowest node ID to remove a lock if it has expired. The request itself changes nothing.
+     */
     record UnlockRequest(TreePath path, Checksum checksum) implements Operation {}
 
     /** Removes a lock if it is still the one with this checksum. */

@@ -3,7 +3,10 @@ package org.quorate.clusterfs.tree;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Modes as the mount shows them: nothing is stored, path and quorum decide (spec 60 §6.3, §6.4). */
+/**
+ * Computes the modes that the mount shows. Modes are not stored; they follow from the path and from quorum (spec 60
+ * §6.3, §6.4).
+ */
 public final class Permissions {
     private static final Pattern OPENVZ_SCRIPT =
             Pattern.compile("(?:vps|[0-9]+)\\.(?:mount|umount|start|stop|premount|postumount)");
@@ -13,12 +16,12 @@ public final class Permissions {
 
     private Permissions() {}
 
-    /** Of the directory of the mount itself, with and without quorum. */
+    /** Returns the mode of the mount's root directory, which does not depend on quorum. */
     public static int mountRootMode() {
         return 0777 & 0755;
     }
 
-    /** Permission bits of an entry. */
+    /** Returns the permission bits of an entry. */
     public static int mode(TreePath path, EntryType type, boolean quorate) {
         return switch (type) {
             case DIRECTORY -> masked(path, quorate ? 0777 : READABLE, 0755);
@@ -29,7 +32,10 @@ public final class Permissions {
         };
     }
 
-    /** Of the links at the top; clients see by the owner's write bit whether the node is quorate. */
+    /**
+     * Returns the mode of the top-level symbolic links. Clients use the owner's write bit to see whether the node is
+     * quorate.
+     */
     public static int linkMode(boolean quorate) {
         return (quorate ? 0777 : READABLE) & 0755;
     }
@@ -39,22 +45,23 @@ public final class Permissions {
     }
 
     /**
-     * The answer to chmod(2) of any path: only what a file there has when writable is accepted, and changes nothing.
+     * Returns the result of chmod(2). Only the mode that a writable file at that path already has is accepted, and
+     * nothing changes.
      *
-     * @param mode with all of the bits 07777
-     * @return EPERM or null
+     * @param mode the requested mode, with all bits of 07777
+     * @return EPERM, or null on success
      */
     public static @Nullable Errno chmod(TreePath path, int mode) {
         return mode == (path.isPrivate() ? 0600 : 0640) ? null : Errno.EPERM;
     }
 
     /**
-     * The answer to chown(2): only the owners that all entries have are accepted.
+     * Returns the result of chown(2). Only the owner and group that all entries already have are accepted.
      *
-     * @param uid -1 to leave it
-     * @param gid -1 to leave it
-     * @param groupOfTheMount gid that all entries show
-     * @return EPERM or null
+     * @param uid -1 to leave it unchanged
+     * @param gid -1 to leave it unchanged
+     * @param groupOfTheMount the gid that all entries show
+     * @return EPERM, or null on success
      */
     public static @Nullable Errno chown(int uid, int gid, int groupOfTheMount) {
         boolean accepted = (uid == UNCHANGED || uid == 0) && (gid == UNCHANGED || gid == groupOfTheMount);

@@ -3,10 +3,10 @@ package org.quorate.clusterfs.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an entry of a path belongs.
+ * The result of looking up the parent directory of a path.
  *
- * @param refusal why it cannot be anywhere; {@code null} if it can
- * @param directory what it is in; the root if it cannot be anywhere
+ * @param refusal the reason why no entry can exist at the path; {@code null} if one can
+ * @param directory the parent directory; the root if there is a refusal
  */
 record Place(@Nullable Errno refusal, Entry directory) {
     static Place of(TreeState state, TreePath path) {
@@ -21,9 +21,9 @@ record Place(@Nullable Errno refusal, Entry directory) {
     }
 
     /**
-     * Of a file, which may not be the configuration of a guest that is elsewhere.
+     * Looks up the parent of a file, which must not be the configuration of a guest that exists elsewhere.
      *
-     * @param guest whose configuration the path is, if it is one
+     * @param guest the guest whose configuration the path is, if any
      */
     static Place ofFile(TreeState state, TreePath path, @Nullable GuestPath guest) {
         Place place = of(state, path);

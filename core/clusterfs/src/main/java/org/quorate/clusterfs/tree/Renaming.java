@@ -6,8 +6,9 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 
 /**
- * A rename, with the checks of spec 60 §2.4.2 in their order, and with both of its bugs as far as others see them: an existing
- * target goes before it is known that the rename can be done. Here its row goes with it, so what is stored stays a tree.
+ * Performs a rename with the checks of spec 60 §2.4.2, in their order. It reproduces both of pmxcfs's rename bugs as
+ * far as other nodes can see them: an existing target is removed before it is known that the rename can succeed. Here
+ * the target's row is deleted too, so the stored rows remain a valid tree.
  */
 final class Renaming {
     private final TreeState state;
@@ -44,7 +45,10 @@ final class Renaming {
         return target == null ? toNewName(entry) : over(entry, target);
     }
 
-    /** A guest keeps its number when it moves between nodes; nobody else may take it. */
+    /**
+     * Returns whether the rename would take the VMID of another guest. A guest keeps its VMID when it moves between
+     * nodes.
+     */
     private boolean takesOverAnotherGuest() {
         return toGuest != null
                 && state.guests.isTakenFor(toGuest)
@@ -52,8 +56,8 @@ final class Renaming {
     }
 
     private Result toNewName(Entry entry) {
-        // A name that is not permitted, or a place within itself, only a broken sender asks for: its kernel refuses
-        // them.
+        // Only a faulty sender requests an invalid name or a move into the directory itself, because the kernel rejects
+        // both.
         Place place = Place.of(state, to);
         if (place.refusal() != null) {
             return Result.refused(place.refusal());
@@ -93,7 +97,7 @@ final class Renaming {
         return move(entry, target.parent(), target.name(), List.of(target.inode()));
     }
 
-    /** The target vanishes without a new version, as on real nodes. */
+    /** Removes the target without creating a new version, as pmxcfs does. */
     private Result drop(Entry target, Errno errno) {
         return state.commit(null, List.of(target.inode()), List.of())
                 ? Result.refused(errno)

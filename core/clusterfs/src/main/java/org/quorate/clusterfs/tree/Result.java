@@ -3,10 +3,10 @@ package org.quorate.clusterfs.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operation gives its caller.
+ * The result of an operation, as its caller receives it.
  *
- * @param errno why it was refused, or null if it was done
- * @param count bytes written, 0 for everything but a write
+ * @param errno the error, or null on success
+ * @param count the number of bytes written; 0 for anything but a write
  */
 public record Result(@Nullable Errno errno, int count) {
     public static final Result OK = new Result(null, 0);

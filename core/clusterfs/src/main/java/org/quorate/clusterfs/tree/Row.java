@@ -2,7 +2,7 @@ package org.quorate.clusterfs.tree;
 
 import org.jspecify.annotations.Nullable;
 
-/** One line of the table {@code tree} as it was read, checked in nothing but its width (spec 60 §3.2). */
+/** One row of the table {@code tree} as it was read. Only the width of its fields has been checked (spec 60 §3.2). */
 public record Row(
         long inode,
         long parent,

@@ -2,20 +2,20 @@ package org.quorate.clusterfs.tree;
 
 import java.security.MessageDigest;
 
-/** {@link Tree#checksum} of a tree that is stored, without having it in memory. */
+/** Computes the {@link Tree#checksum} of a stored tree without loading the tree into memory. */
 public final class RowChecksum {
     private final MessageDigest digest = Checksum.begin();
 
     /**
-     * Adds the next row, ascending by inode from the root on.
+     * Adds the next row. Rows must come in ascending order of inode, starting with the root.
      *
-     * @throws DamagedTreeException if it is none of a tree
+     * @throws DamagedTreeException if the row is not a valid entry
      */
     public void add(Row row) throws DamagedTreeException {
         TreeLoader.entry(row).hashInto(digest, true);
     }
 
-    /** The sum of all rows; the last call. */
+    /** Returns the checksum of all rows. It must be the last call. */
     public Checksum finish() {
         return Checksum.finish(digest);
     }

@@ -1,6 +1,6 @@
 package org.quorate.clusterfs.tree;
 
-/** A change could not be stored. The message is the line to log. */
+/** Thrown if a change could not be stored. The message is the line to log. */
 public final class StoreException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -9,10 +9,11 @@ import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 
 /**
- * The tree of one node. Every node applies the same operations in the same order and comes to the same tree.
+ * One node's replica of the file tree. Every node applies the same operations in the same order and arrives at the same
+ * tree.
  *
- * <p>Whether the node may write at all is not asked here: {@link Admission} decides before an operation is sent, and the group
- * before it is applied.
+ * <p>This class does not check whether the node may write. {@link Admission} decides that before an operation is sent,
+ * and the group decides it before the operation is applied.
  */
 public final class Tree {
     private final TreeState state;
@@ -24,10 +25,10 @@ public final class Tree {
     }
 
     /**
-     * A new tree, with nothing but its root, of version 1.
+     * Creates a tree of version 1 that has only its root.
      *
-     * @param stamp writer 0 and the present time
-     * @throws StoreException if its version could not be stored
+     * @param stamp writer 0 and the current time
+     * @throws StoreException if the version could not be stored
      */
     public static Tree create(TreeStore store, LogSink log, Stamp stamp) throws StoreException {
         Entry root = Entry.root(1, stamp.writer(), stamp.mtime());
@@ -37,11 +38,11 @@ public final class Tree {
     }
 
     /**
-     * The tree that was stored.
+     * Loads a stored tree.
      *
      * @param rows in any order
-     * @param stamp for the root, if nothing was stored
-     * @throws DamagedTreeException if the rows make no tree
+     * @param stamp the stamp for the root, if nothing was stored
+     * @throws DamagedTreeException if the rows do not form a valid tree
      * @throws StoreException if the root was missing and could not be stored
      */
     public static Tree load(Iterable<Row> rows, TreeStore store, LogSink log, Stamp stamp)
@@ -57,15 +58,15 @@ public final class Tree {
             log.log(
                     Domain.DATABASE,
                     Level.WARNING,
-                    "the data base has no row '__version__': the tree has the version of its last change, "
+                    "the database has no row '__version__'; using the version of its last change, "
                             + Long.toUnsignedString(state.root().version()));
             state.store(state.root());
         }
         if (!state.guests.rebuild(state.table())) {
             throw new DamagedTreeException(
                     "memdb_recreate_vmlist failed",
-                    "give all but one configuration of the guest another name, in a copy of the data base that then takes its"
-                            + " place: 'UPDATE tree SET name = name || '.other' WHERE inode = …'");
+                    "in a copy of the database, rename all but one of the guest's configuration files, then replace the database"
+                            + " with the copy: 'UPDATE tree SET name = name || '.other' WHERE inode = …'");
         }
         state.rebuildLocks(stamp.localSeconds());
         return new Tree(state);
@@ -82,7 +83,7 @@ public final class Tree {
         return result;
     }
 
-    /** Does an operation that the group has delivered, or refuses it as every node does. */
+    /** Applies an operation that the group has delivered, or rejects it as every node does. */
     public Result apply(Operation operation, Stamp stamp) {
         if (state.hasFailed()) {
             return Result.refused(Errno.EIO);
@@ -91,8 +92,8 @@ public final class Tree {
     }
 
     /**
-     * The same on a node without a group, where an expired lock goes at once (spec 60 §2.6). What a group's node does not send, because
-     * it harms a real node, is not done here either.
+     * Applies an operation in local mode, where an expired lock is removed at once (spec 60 §2.6). Operations that a
+     * cluster node does not send because they would harm pmxcfs are not applied here either.
      */
     public Result applyLocally(Operation operation, Stamp stamp) {
         Entry lock = operation instanceof Operation.SetMtime change ? unlockable(change) : null;
@@ -112,19 +113,20 @@ public final class Tree {
         return operations.unlockable(change);
     }
 
-    /** Whether the member with the lowest nodeid has to answer a request with {@link Operation.Unlock}. */
+    /** Returns whether the member with the lowest node ID has to answer a request with {@link Operation.Unlock}. */
     public boolean mayUnlock(Operation.UnlockRequest request, long localSeconds) {
         return operations.mayUnlock(request.path(), request.checksum(), localSeconds);
     }
 
     /**
-     * Takes over what the leader of an exchange of states has and this tree lacks (spec 60 §4.6).
+     * Applies the updates from the leader of a state exchange (spec 60 §4.6).
      *
-     * @param own index of this tree as it was sent to the others
-     * @param leader what this tree must be equal to afterwards
-     * @param updates entries from the leader in order of arrival; a later one counts
-     * @return false if the result would be another tree; then the tree is as before and takes no operation any more;
-     *     or if it could not be stored, until {@link #tryStoreAgain}
+     * @param own this tree's index as it was sent to the others
+     * @param leader the index that this tree must have afterwards
+     * @param updates the entries from the leader in order of arrival; a later one overrides an earlier one
+     * @return false if the result would differ from the leader's tree, in which case the tree is unchanged and accepts
+     *     no more operations; also false if the result could not be stored, in which case it accepts none until
+     *     {@link #tryStoreAgain}
      */
     public boolean commitUpdates(TreeIndex own, TreeIndex leader, List<Entry> updates, long localSeconds) {
         return !state.hasFailed()
@@ -132,29 +134,29 @@ public final class Tree {
     }
 
     /**
-     * Limits the memory for all entries. What the group delivers beyond it is not taken: then the tree can be read, and takes no
-     * operation any more.
+     * Limits the memory for all entries. If the group delivers a change beyond the limit, the change is not applied,
+     * and the tree stays readable but accepts no more operations.
      */
     public void useAtMost(long bytes) {
         state.setMostMemory(bytes);
     }
 
     /**
-     * Whether entries of a leader can be kept beside the tree until they take its place; if not, the tree takes no operation any
-     * more.
+     * Returns whether a leader's entries fit into memory in addition to the tree until they replace it. If not, the
+     * tree accepts no more operations.
      *
-     * @param bytes {@link Entry#memory} of all of them
+     * @param bytes the total {@link Entry#memory} of the entries
      */
     public boolean hasMemoryFor(long bytes) {
         return !state.hasFailedForGood() && state.hasMemoryFor(bytes);
     }
 
-    /** Has the watcher told of each change before it can be seen, in the place of the one before. */
+    /** Sets the watcher that is notified before each change becomes visible. It replaces the previous watcher. */
     public void watch(TreeWatcher watcher) {
         state.watch(watcher);
     }
 
-    /** What the path leads to, or null. Paths through files lead nowhere. */
+    /** Returns the entry at a path, or null. A path that passes through a file has no entry. */
     public @Nullable Entry find(TreePath path) {
         return state.table().find(path);
     }
@@ -163,17 +165,17 @@ public final class Tree {
         return state.table().byInode(inode);
     }
 
-    /** What is in a directory, ordered by name; empty for a file. */
+    /** Returns the entries of a directory, ordered by name; empty for a file. */
     public List<Entry> list(Entry directory) {
         return List.copyOf(state.table().children(directory));
     }
 
-    /** All entries, the root too, ascending by inode. */
+    /** Returns all entries, including the root, in ascending order of inode. */
     public List<Entry> entries() {
         return new ArrayList<>(state.table().ascending());
     }
 
-    /** Its version, writer and time are those of the last change of all. */
+    /** Returns the root, whose version, writer and time are those of the tree's last change. */
     public Entry root() {
         return state.table().root();
     }
@@ -182,7 +184,9 @@ public final class Tree {
         return TreeIndex.of(state.table());
     }
 
-    /** By which nodes verify that their trees are equal in everything (spec 60 §4.4.3); reads all data. */
+    /**
+     * Returns the checksum with which nodes verify that their trees are identical (spec 60 §4.4.3). It reads all data.
+     */
     public Checksum checksum() {
         MessageDigest digest = Checksum.begin();
         state.table().ascending().forEach(entry -> entry.hashInto(digest, true));
@@ -201,25 +205,30 @@ public final class Tree {
         return state.observedFiles;
     }
 
-    /** Whether a change could not be stored: then everything fails with EIO until {@link #tryStoreAgain} or the next start. */
+    /**
+     * Returns whether a change could not be stored. Every operation then fails with EIO until {@link #tryStoreAgain} or
+     * the next start.
+     */
     public boolean hasFailed() {
         return state.hasFailed();
     }
 
-    /** Logs that something which belongs to the tree could not be stored, and fails as if a change could not. */
+    /**
+     * Logs that data belonging to the tree could not be stored, and fails the tree as if a change could not be stored.
+     */
     public void failToStore(StoreException reason) {
         state.failToStore(reason);
     }
 
-    /** Whether it is not what it should be, and only a new start helps. */
+    /** Returns whether the tree is in a wrong state that only a restart can fix. */
     public boolean hasFailedForGood() {
         return state.hasFailedForGood();
     }
 
     /**
-     * After a change could not be stored: finds out whether the next can be. It may take a while, and write to the disk.
+     * Checks whether changes can be stored again after a failure. The call may be slow and may write to disk.
      *
-     * @return whether the tree takes operations
+     * @return whether the tree accepts operations
      */
     public boolean tryStoreAgain() {
         return state.tryStoreAgain();

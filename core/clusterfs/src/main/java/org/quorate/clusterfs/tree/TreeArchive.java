@@ -1,6 +1,6 @@
 package org.quorate.clusterfs.tree;
 
-/** Keeps a tree that has lost a merge, so that the operator can restore the changes that only this tree has. */
+/** Saves a tree that has lost a merge, so that the operator can restore the changes that only this tree has. */
 public interface TreeArchive {
     /**
      * Stores a copy of the tree. The copy is on the disk when this method returns. Called on the thread that owns the tree.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
 /**
- * A digest of each entry of a tree: the state that nodes exchange to find what they lack (spec 60 §4.4).
+ * Holds a digest of each entry of a tree. It is the state that nodes exchange to find what they lack (spec 60 §4.4).
  *
  * <pre>
  * off size
@@ -26,7 +26,7 @@ import org.quorate.base.wire.Endian;
  */
 public final class TreeIndex {
     private static final int HEADER = 32;
-    /** The root, and the file that a new tree gets from its machine. */
+    /** The number of entries in a new node's tree: the root and the imported {@code corosync.conf}. */
     private static final int NOTHING_OF_ITS_OWN = 2;
 
     private static final int ENTRY = 8 + Checksum.LENGTH;
@@ -56,7 +56,7 @@ public final class TreeIndex {
         return new TreeIndex(bytes);
     }
 
-    /** Why these bytes are no index, in the original's words; null if they are one. */
+    /** Returns pmxcfs's error text if the bytes are not a valid index, or null if they are. */
     public static @Nullable String fault(byte[] bytes) {
         if (bytes.length < HEADER) {
             return "received short memdb index (len < sizeof(memdb_index_t))";
@@ -72,9 +72,9 @@ public final class TreeIndex {
     }
 
     /**
-     * Reads what {@link #encode()} gives.
+     * Decodes the output of {@link #encode()}.
      *
-     * @throws IllegalArgumentException if {@link #fault} finds one
+     * @throws IllegalArgumentException if {@link #fault} reports an error
      */
     public static TreeIndex decode(byte[] bytes) {
         String fault = fault(bytes);
@@ -84,14 +84,14 @@ public final class TreeIndex {
         return new TreeIndex(bytes.clone());
     }
 
-    /** Returns the same entries under version 0, with which a member loses the choice of the leader against any other. */
+    /** Returns the same entries under version 0, with which a member loses the leader election against any other. */
     public TreeIndex demoted() {
         byte[] copy = bytes.clone();
         Endian.LITTLE.putLong(copy, 0, 0);
         return new TreeIndex(copy);
     }
 
-    /** Returns whether the tree has more than a new node's tree has. */
+    /** Returns whether the tree has more entries than that of a new node. */
     public boolean hasOwnEntries() {
         return size() > NOTHING_OF_ITS_OWN;
     }
@@ -100,12 +100,12 @@ public final class TreeIndex {
         return bytes.clone();
     }
 
-    /** Unsigned. */
+    /** Returns the version of the tree, unsigned. */
     public long version() {
         return Endian.LITTLE.getLong(bytes, 0);
     }
 
-    /** The largest inode; unsigned. */
+    /** Returns the largest inode, unsigned. */
     public long lastInode() {
         return Endian.LITTLE.getLong(bytes, 8);
     }
@@ -114,12 +114,12 @@ public final class TreeIndex {
         return Endian.LITTLE.getInt(bytes, 16);
     }
 
-    /** Seconds, unsigned. */
+    /** Returns the root's mtime in seconds, unsigned. */
     public int mtime() {
         return Endian.LITTLE.getInt(bytes, 20);
     }
 
-    /** Number of entries, the root counted. */
+    /** Returns the number of entries, including the root. */
     public int size() {
         return (bytes.length - HEADER) / ENTRY;
     }
@@ -132,7 +132,7 @@ public final class TreeIndex {
         return Checksum.at(bytes, HEADER + ENTRY * position + 8);
     }
 
-    /** Inodes here that {@code other} lacks or has with another digest. */
+    /** Returns the inodes of this index that {@code other} lacks or has with a different digest. */
     public List<Long> differingFrom(TreeIndex other) {
         Map<Long, Checksum> theirs = other.digests();
         List<Long> inodes = new ArrayList<>();
@@ -144,7 +144,7 @@ public final class TreeIndex {
         return inodes;
     }
 
-    /** Inodes here that {@code other} lacks. */
+    /** Returns the inodes of this index that {@code other} lacks. */
     public List<Long> missingIn(TreeIndex other) {
         Map<Long, Checksum> theirs = other.digests();
         List<Long> inodes = new ArrayList<>();
@@ -157,8 +157,9 @@ public final class TreeIndex {
     }
 
     /**
-     * Whether the two trees cannot be of one cluster: both have entries besides their roots and {@code corosync.conf}, and not one in
-     * common. An entry's digest has its time, its writer and its content in it, so trees of one past share what has not changed since.
+     * Returns whether the two trees cannot belong to one cluster: both have entries besides the root and
+     * {@code corosync.conf}, and they have none in common. An entry's digest covers its time, writer and content, so
+     * trees with a common origin share every entry that has not changed since.
      */
     public boolean isForeignTo(TreeIndex other) {
         return hasOwnEntries() && other.hasOwnEntries() && differingFrom(other).size() == size();

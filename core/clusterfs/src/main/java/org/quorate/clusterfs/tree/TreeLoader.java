@@ -6,10 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a tree of entries that come in any order, children before their directories too, and refuses what is none (spec 60 §3.4).
+ * Builds a tree from entries in any order, even children before their directories, and rejects entries that do not form
+ * a valid tree (spec 60 §3.4).
  *
- * <p>Beyond the original it refuses directories that are below each other, and entries from the future, whose inode the next new
- * file would take over.
+ * <p>Unlike pmxcfs, it also rejects directory cycles, and entries that are newer than the tree, whose inode a new file
+ * would reuse.
  */
 final class TreeLoader {
     private static final FileName VERSION_ROW = FileName.of("__version__");
@@ -20,7 +21,7 @@ final class TreeLoader {
         add(entry(row));
     }
 
-    /** What a row stands for. */
+    /** Converts a row to an entry. */
     static Entry entry(Row row) throws DamagedTreeException {
         byte[] nameBytes = row.name();
         if (nameBytes == null || nameBytes.length == 0) {
@@ -69,7 +70,10 @@ final class TreeLoader {
         return root != null;
     }
 
-    /** What the root said if the last change that can be seen was the last: each changes an entry and the root alike. */
+    /**
+     * Reconstructs the root from the newest entry, assuming that its change was the last. Each change stamps an entry
+     * and the root alike.
+     */
     private Entry rootOfLastChange() {
         Entry last = Entry.root(0, 0, 0);
         long highest = 0;
@@ -83,7 +87,7 @@ final class TreeLoader {
         return Entry.root(version, last.writer(), last.mtime());
     }
 
-    /** The tree; of version 0 if there was neither a root nor anything else. */
+    /** Returns the tree. It has version 0 if there was neither a root nor any other entry. */
     EntryTable finish() throws DamagedTreeException {
         EntryTable table = new EntryTable(root == null ? rootOfLastChange() : root);
         Map<Long, Map<FileName, Entry>> names = new HashMap<>();
@@ -130,7 +134,7 @@ final class TreeLoader {
         return new DamagedTreeException(
                 "found entry with duplicate name '%s' - A:(%s) vs. B:(%s)"
                         .formatted(a.name(), position(a), position(b)),
-                ("give one of them another name, in a copy of the data base that then takes its place: 'UPDATE tree SET name ="
+                ("in a copy of the database, rename one of them, then replace the database with the copy: 'UPDATE tree SET name ="
                                 + " name || '.older' WHERE inode = %d'")
                         .formatted(Long.compareUnsigned(a.version(), b.version()) < 0 ? a.inode() : b.inode()));
     }

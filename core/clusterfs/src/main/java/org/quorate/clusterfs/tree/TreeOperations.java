@@ -3,7 +3,9 @@ package org.quorate.clusterfs.tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The operations with their checks in the original's order, which decides what a caller is told (spec 60 §2.4). */
+/**
+ * Applies operations with their checks in pmxcfs's order, which determines the error that a caller gets (spec 60 §2.4).
+ */
 final class TreeOperations {
     private final TreeState state;
 
@@ -29,7 +31,10 @@ final class TreeOperations {
         };
     }
 
-    /** The directory that this change of time is a request to unlock of, or null: time 0, anywhere below {@code priv/lock}. */
+    /**
+     * Returns the lock directory if this change is an unlock request, or null. An unlock request sets mtime 0 on a
+     * directory anywhere below {@code priv/lock}.
+     */
     @Nullable
     Entry unlockable(Operation.SetMtime change) {
         Entry entry = change.mtime() == 0 && change.path().isBelowLockDirectory() ? state.find(change.path()) : null;
@@ -134,7 +139,7 @@ final class TreeOperations {
         if (isLock && (Integer.compareUnsigned(change.mtime(), old.mtime()) < 0 || stamp.writer() != old.writer())) {
             return Result.refused(Errno.EACCES);
         }
-        // The root takes over the time that was set, too, as if the change had been made then.
+        // The root also gets the mtime that was set, as if the change had been made at that time.
         Entry root = state.bumped(new Stamp(stamp.writer(), change.mtime(), stamp.localSeconds()));
         Entry entry = old.touched(root.version(), stamp.writer(), change.mtime());
         if (!state.commit(root, List.of(), List.of(entry))) {

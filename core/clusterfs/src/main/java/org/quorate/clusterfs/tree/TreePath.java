@@ -8,22 +8,23 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 
 /**
- * A path as a caller or a message wrote it, relative to the root, without a leading slash: {@code priv/lock/x} (spec 60 §2.3).
- * Lookups ignore empty parts; everything else, such as what is a lock, compares the text itself.
+ * A path as a caller or a message wrote it, relative to the root and without a leading slash, such as
+ * {@code priv/lock/x} (spec 60 §2.3). Lookups ignore empty components. All other checks, such as whether a path is a
+ * lock, compare the text itself.
  */
 public final class TreePath {
     public static final TreePath ROOT = new TreePath("");
 
     private static final String LOCK_DIRECTORY = "priv/lock";
 
-    /** One character for each byte, as in {@link FileName}. */
+    /** The path with one character per byte, as in {@link FileName}. */
     private final String raw;
 
     private TreePath(String raw) {
         this.raw = raw;
     }
 
-    /** The path with the bytes that {@link SurrogateEscape} makes of {@code path}. */
+    /** Returns the path whose bytes are the {@link SurrogateEscape} encoding of {@code path}. */
     public static TreePath of(String path) {
         return of(SurrogateEscape.encode(path));
     }
@@ -36,13 +37,13 @@ public final class TreePath {
         return raw.getBytes(ISO_8859_1);
     }
 
-    /** This path and one more name. */
+    /** Returns this path with one more name appended. */
     public TreePath resolve(FileName name) {
         String last = new String(name.bytes(), ISO_8859_1);
         return new TreePath(raw.isEmpty() ? last : raw + "/" + last);
     }
 
-    /** Its parts without empty ones; none for the root, which {@code .} means too. */
+    /** Returns the non-empty components. The root, which may also be written {@code .}, has none. */
     public List<FileName> names() {
         List<FileName> names = new ArrayList<>();
         if (raw.equals(".")) {
@@ -60,13 +61,13 @@ public final class TreePath {
         return names;
     }
 
-    /** The text before the last name, as {@code dirname} gives it; the root if there is none. */
+    /** Returns the part before the last name, as {@code dirname} does, or the root if there is none. */
     public TreePath parent() {
         String path = withoutTrailingSlashes(raw);
         return new TreePath(withoutTrailingSlashes(path.substring(0, path.lastIndexOf('/') + 1)));
     }
 
-    /** The last name; empty for the root. */
+    /** Returns the last name; empty for the root. */
     public FileName base() {
         String path = withoutTrailingSlashes(raw);
         return FileName.ofRaw(path.substring(path.lastIndexOf('/') + 1));
@@ -80,17 +81,22 @@ public final class TreePath {
         return path.substring(0, end);
     }
 
-    /** Whether an entry of this path is a lock if it is a directory: directly in {@code priv/lock} (spec 60 §2.6). */
+    /**
+     * Returns whether the path is directly in {@code priv/lock}, so that a directory there is a lock (spec 60 §2.6).
+     */
     boolean isInLockDirectory() {
         return parent().raw.equals(LOCK_DIRECTORY);
     }
 
-    /** Whether it is in {@code priv/lock} at any depth. */
+    /** Returns whether the path is in {@code priv/lock} at any depth. */
     public boolean isBelowLockDirectory() {
         return raw.startsWith(LOCK_DIRECTORY + "/");
     }
 
-    /** Whether only the owner may read it: {@code priv} or {@code nodes/X/priv} or below (spec 60 §2.7). */
+    /**
+     * Returns whether only the owner may read the path: it is {@code priv} or {@code nodes/X/priv}, or below them (spec
+     * 60 §2.7).
+     */
     public boolean isPrivate() {
         int start = 0;
         while (start < raw.length() && raw.charAt(start) == '/') {
@@ -108,7 +114,7 @@ public final class TreePath {
         return path.equals("priv") || path.startsWith("priv/");
     }
 
-    /** One character for each byte. */
+    /** Returns the path with one character per byte. */
     String raw() {
         return raw;
     }
@@ -123,7 +129,7 @@ public final class TreePath {
         return raw.hashCode();
     }
 
-    /** As {@link SurrogateEscape} writes it: {@link #of(String)} gives the same again. */
+    /** Decodes the path with {@link SurrogateEscape}, so that {@link #of(String)} restores it. */
     @Override
     public String toString() {
         return SurrogateEscape.decode(bytes());

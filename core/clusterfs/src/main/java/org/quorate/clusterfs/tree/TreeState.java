@@ -6,7 +6,7 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 
-/** What a tree consists of, and the one way in which it changes: stored first, then made visible. */
+/** The mutable state of a tree. Every change is stored first and only then made visible. */
 final class TreeState {
     private static final TreePath LOCKS = TreePath.of("priv/lock");
 
@@ -18,9 +18,9 @@ final class TreeState {
     private EntryTable table;
     private TreeWatcher watcher = TreeWatcher.NONE;
     private long mostMemory = Long.MAX_VALUE;
-    /** For good: the tree is not what it should be. */
+    /** Whether the tree has failed permanently, because it is not in the state that it should be in. */
     private boolean failed;
-    /** Until the store takes changes again: the tree is what the last change that was stored made it. */
+    /** Whether the store is rejecting changes. The tree then reflects the last change that was stored. */
     private boolean storeFailed;
 
     TreeState(EntryTable table, TreeStore store, LogSink log) {
@@ -43,7 +43,7 @@ final class TreeState {
         return failed;
     }
 
-    /** Asks the store that failed whether it takes changes again; whether the tree may change. */
+    /** Probes a failed store, and returns whether the tree may change. */
     boolean tryStoreAgain() {
         if (storeFailed) {
             try {
@@ -66,7 +66,7 @@ final class TreeState {
         return table.find(path);
     }
 
-    /** The root after one more change. */
+    /** Returns the root as it is after one more change. */
     Entry bumped(Stamp stamp) {
         return root().touched(root().version() + 1, stamp.writer(), stamp.mtime());
     }
@@ -75,15 +75,18 @@ final class TreeState {
         mostMemory = bytes;
     }
 
-    /** Whether there is memory for {@code more} bytes beside the tree; if not, it takes no operation any more and says so. */
+    /**
+     * Returns whether there is memory for {@code more} bytes in addition to the tree. If not, the tree logs that and
+     * accepts no more operations.
+     */
     boolean hasMemoryFor(long more) {
         long wanted = table.memory() + more;
         if (wanted <= mostMemory) {
             return true;
         }
         fail(
-                ("the tree that the others have needs %d MiB of memory, and this process may use %d MiB for it: it can be read here,"
-                                + " and takes no part any more (the way out: give Java more, by -Xmx in QUORATE_PMXCFS_JAVA_OPTIONS or"
+                ("the cluster's files need %d MiB of memory, but this process may use only %d MiB for them: this node is now"
+                                + " read-only and receives no more changes (to fix: raise -Xmx in QUORATE_PMXCFS_JAVA_OPTIONS or"
                                 + " QUORATE_DAEMON_JAVA_OPTIONS, and restart this process)")
                         .formatted(wanted >> 20, mostMemory >> 20));
         return false;
@@ -98,7 +101,10 @@ final class TreeState {
         return growth;
     }
 
-    /** Stores, then makes visible; false if that failed, and then everything fails until the store takes changes again. */
+    /**
+     * Stores a change and then makes it visible. Returns false on failure, after which everything fails until the store
+     * accepts changes again.
+     */
     boolean commit(@Nullable Entry root, List<Long> deleted, List<Entry> written) {
         long growth = growth(written);
         if (growth > 0 && !hasMemoryFor(growth)) {
@@ -141,7 +147,7 @@ final class TreeState {
         log.log(Domain.DATABASE, Level.CRIT, String.valueOf(reason.getMessage()));
     }
 
-    /** Takes another tree in place of this one; false if that failed. */
+    /** Replaces this tree with the updated one. Returns false on failure. */
     boolean replace(TreeUpdate update, TreeIndex wanted, long localSeconds) {
         try {
             EntryTable next = update.apply(wanted);
@@ -164,13 +170,13 @@ final class TreeState {
         return true;
     }
 
-    /** The root's first version. */
+    /** Stores the first version of the root. */
     void store(Entry root) throws StoreException {
         store.commit(new Change(List.of(), List.of(), root, EntryType.FILE));
         table.setRoot(root);
     }
 
-    /** All locks start anew: a node cannot tell how long it has not been listening. */
+    /** Restarts the timers of all locks, because a node cannot know how long it has missed their renewals. */
     void rebuildLocks(long localSeconds) {
         locks.clear();
         Entry entry = find(LOCKS);

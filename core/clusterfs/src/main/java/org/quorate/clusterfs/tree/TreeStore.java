@@ -1,23 +1,24 @@
 package org.quorate.clusterfs.tree;
 
-/** Where a tree keeps what must survive. */
+/** The persistent storage of a tree. */
 public interface TreeStore {
     /**
-     * Stores a change, as a whole or not at all, before it becomes visible.
+     * Stores a change atomically, before it becomes visible.
      *
-     * @throws StoreException if it could not; then the tree takes no operation until {@link #probe} succeeds
+     * @throws StoreException if it could not be stored; the tree then accepts no operation until {@link #probe}
+     *     succeeds
      */
     void commit(Change change) throws StoreException;
 
     /**
-     * Finds out whether changes can be stored again after one could not.
+     * Checks whether changes can be stored again after a failure.
      *
      * @throws StoreException if they still cannot
      */
     default void probe() throws StoreException {
-        // A store that does not know lets the next change try.
+        // A store that cannot check this lets the next change try.
     }
 
-    /** Keeps nothing: for tests and simulations without a disk. */
+    /** A store that discards everything, for tests and simulations without a disk. */
     TreeStore NONE = change -> {};
 }

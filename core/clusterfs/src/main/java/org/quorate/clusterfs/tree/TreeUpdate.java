@@ -6,7 +6,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A tree with what the leader has and it lacks, made beside it and compared before it takes its place (spec 60 §4.6). */
+/**
+ * Builds a copy of the tree with the leader's updates, and compares it with the leader's index before it replaces the
+ * tree (spec 60 §4.6).
+ */
 final class TreeUpdate {
     private final NavigableMap<Long, Entry> entries;
     private final List<Long> deleted;
@@ -28,12 +31,12 @@ final class TreeUpdate {
         EntryTable table = loader.finish();
         if (table.root().version() == 0) {
             throw new DamagedTreeException(
-                    "new index has version 0 - internal error", "restart the node whose nodeid is the leader's");
+                    "new index has version 0 - internal error", "restart the node that the log names as the leader");
         }
         if (!TreeIndex.of(table).equals(leader)) {
             throw new DamagedTreeException(
                     "new index does not match master index - internal error",
-                    "restart this node: it takes the whole tree from the leader again");
+                    "restart this node, so that it copies all files from the leader again");
         }
         return table;
     }

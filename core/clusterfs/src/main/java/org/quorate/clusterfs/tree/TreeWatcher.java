@@ -1,14 +1,17 @@
 package org.quorate.clusterfs.tree;
 
-/** Who has given copies of entries away is told while those are still right, and may take his time to call them back. */
+/**
+ * Is notified before entries change, while cached copies of them are still valid. It may block while it invalidates
+ * those copies.
+ */
 public interface TreeWatcher {
-    /** This entry is about to be changed, moved or removed. */
+    /** Is called before this entry is changed, moved or removed. */
     void changing(Entry entry);
 
-    /** Any entry may be about to be. */
+    /** Is called before a change that may affect any entry. */
     void changingAll();
 
-    /** Has no copies. */
+    /** A watcher that has nothing to invalidate. */
     TreeWatcher NONE = new TreeWatcher() {
         @Override
         public void changing(Entry entry) {}

@@ -1,40 +1,41 @@
 package org.quorate.clusterfs.tree;
 
 /**
- * How full the tree is. A node refuses its own callers what goes beyond the limits ({@link Admission}); what the group delivers it
- * takes, for others may know no limits (spec 60 §2.2), and so may a data base that was taken over.
+ * The space that the tree uses, and its limits. A node rejects requests of its own callers that exceed the limits
+ * ({@link Admission}). It accepts whatever the group delivers, because other nodes may enforce no limits (spec 60
+ * §2.2), and an existing database may exceed them too.
  *
- * @param bytes sum of the sizes of all files
- * @param entries number of entries, the root counted
+ * @param bytes the sum of the sizes of all files
+ * @param entries the number of entries, including the root
  */
 public record Usage(long bytes, int entries) {
     public static final int BLOCK_SIZE = 4096;
     public static final long BLOCKS = 32768;
     public static final long ENTRIES = 262144;
-    /** What programs are told that ask, as by the original. */
+    /** The maximum name length that is reported to programs, as by pmxcfs. */
     public static final int LONGEST_NAME = 256;
 
     /**
-     * Of a name, in bytes: what every Linux lets through to a mount. Some let more, but then nobody could list its directory on the nodes
-     * that do not.
+     * The maximum length of a name, in bytes, which every Linux kernel passes to a mount. Some kernels allow more, but
+     * the directory could then not be listed on nodes with other kernels.
      */
     public static final int MOST_NAME_BYTES = 1024;
 
-    /** What a file may have. */
+    /** The maximum size of a file, in bytes. */
     public static final int LARGEST_FILE = 1 << 20;
 
-    /** What all files may have together. */
+    /** The maximum total size of all files, in bytes. */
     public static final long BYTES = BLOCK_SIZE * BLOCKS;
 
-    /** Of a path, in bytes: what a kernel takes in one call. */
+    /** The maximum length of a path, in bytes, which is what a kernel accepts in one call. */
     public static final int LONGEST_PATH = 4095;
 
-    /** Blocks in use. */
+    /** Returns the number of blocks in use. */
     public long usedBlocks() {
         return (bytes + BLOCK_SIZE - 1) / BLOCK_SIZE;
     }
 
-    /** Blocks left; none if there is more in the tree than it claims to hold. */
+    /** Returns the number of free blocks; 0 if the tree exceeds its nominal capacity. */
     public long freeBlocks() {
         return Math.max(0, BLOCKS - usedBlocks());
     }

@@ -1,14 +1,16 @@
 /**
- * The tree of files in memory (spec 60 §2): entries and their versions, the operations with every check in the original's order,
- * locks below {@code priv/lock}, the guest list, the index and the checksums by which nodes compare their trees.
+ * The in-memory file tree (spec 60 §2): entries and their versions, the operations with every check in pmxcfs's order,
+ * the locks below {@code priv/lock}, the guest list, and the index and checksums with which nodes compare their trees.
  *
- * <p>{@link org.quorate.clusterfs.tree.Tree} is the object to hold. It is pure: writer and time come with each operation, what
- * must survive goes to a {@link org.quorate.clusterfs.tree.TreeStore} before it is visible. It belongs to one thread; the
- * {@link org.quorate.clusterfs.tree.Entry entries} it hands out never change and may go anywhere.
+ * <p>{@link org.quorate.clusterfs.tree.Tree} is the entry point. It does no I/O itself: the writer and the time come
+ * with each operation, and each change goes to a {@link org.quorate.clusterfs.tree.TreeStore} before it is visible. It
+ * is confined to one thread. The {@link org.quorate.clusterfs.tree.Entry entries} that it returns are immutable and may
+ * be shared.
  *
- * <p>Each node must decide each operation alike, bit for bit, also when the original's decision is odd: the trees of real nodes
- * and ours are compared by checksum. Where the original harms itself, {@link org.quorate.clusterfs.tree.Admission} answers the
- * caller before anything is sent, so that no node meets the case.
+ * <p>Every node must decide each operation identically, even where pmxcfs's decision is odd, because the trees of
+ * pmxcfs and Quorate nodes are compared by checksum. Where an operation would harm pmxcfs,
+ * {@link org.quorate.clusterfs.tree.Admission} answers the caller before anything is sent, so that no node encounters
+ * the case.
  */
 @NullMarked
 package org.quorate.clusterfs.tree;

@@ -22,7 +22,9 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** What a start makes of the commit log's file, wherever the process before was killed. */
+/**
+ * Tests how the commit log is recovered at startup, for every point at which the previous process may have been killed.
+ */
 class CommitLogTest {
     private static final LogState.Term TERM = new LogState.Term(7, true);
 

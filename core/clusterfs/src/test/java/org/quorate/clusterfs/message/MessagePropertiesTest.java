@@ -21,7 +21,10 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Whatever comes in is read or refused with a reason; whatever goes out is read as what it was. */
+/**
+ * Checks that any input is either decoded or rejected with a reason, and that every encoded message decodes to the same
+ * value.
+ */
 class MessagePropertiesTest {
     private static final List<String> RECORDED = List.of(
             "dcdb-normal-write",
@@ -34,7 +37,7 @@ class MessagePropertiesTest {
             "kvstore-normal-log",
             "kvstore-normal-update");
 
-    /** Bytes of chance, and messages of the original with some bytes changed or the end cut off. */
+    /** Generates random bytes, and recorded pmxcfs messages that are corrupted or truncated. */
     @Provide
     Arbitrary<byte[]> anything() {
         Arbitrary<byte[]> chance = Arbitraries.bytes().array(byte[].class).ofMaxSize(400);
@@ -69,7 +72,7 @@ class MessagePropertiesTest {
             assertThat(bytes.length).isLessThan(Message.STATE_HEADER);
             return;
         }
-        // Subtype of a state message and the reserved field are not kept: real nodes send 0.
+        // The subtype of a state message and the reserved field are not preserved; pmxcfs sends 0 in both.
         assertThat(message.encode()).hasSameSizeAs(bytes);
         byte[] body = message.body();
         if (message instanceof Message.Normal normal) {
@@ -88,7 +91,7 @@ class MessagePropertiesTest {
                 .isTrue();
     }
 
-    /** What was read can be written and is read again as the same. */
+    /** Asserts that a decoded value survives another round of encoding and decoding. */
     private static <T> void assertReadAgain(
             byte[] body, Function<byte[], Decoded<T>> decode, Function<T, byte[]> encode) {
         switch (decode.apply(body)) {
@@ -106,7 +109,7 @@ class MessagePropertiesTest {
         byte[] log = Arrays.copyOfRange(body, Message.STATE_HEADER, body.length);
         Random random = new Random(seed);
         for (int i = 0; i < changes; i++) {
-            // Where links and lengths are.
+            // This corrupts the region that holds the links and lengths.
             log[random.nextInt(changes == 0 ? 1 : 5000)] = (byte) random.nextInt();
         }
         switch (ClusterLogBuffer.decode(log)) {

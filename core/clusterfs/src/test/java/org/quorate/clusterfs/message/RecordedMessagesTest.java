@@ -16,7 +16,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.TreeIndex;
 
-/** Messages of the original: they decode to what was recorded beside them, and encode to the same bytes. */
+/** Checks that recorded pmxcfs messages decode to the recorded fields and encode to the same bytes. */
 class RecordedMessagesTest {
     private JsonNode expected = Vectors.json("messages/dcdb-sync_start.json");
 
@@ -166,7 +166,7 @@ class RecordedMessagesTest {
         assertThat(verification.encode()).isEqualTo(message.body());
     }
 
-    /** Real nodes leave what happens to be in memory behind the key. */
+    /** pmxcfs sends uninitialized memory after the key. */
     @ParameterizedTest
     @ValueSource(strings = {"kvstore-normal-update", "kvstore-normal-update-remove"})
     void statusUpdate(String name) {
@@ -182,7 +182,7 @@ class RecordedMessagesTest {
         assertThat(update.encode()).isEqualTo(withoutJunk);
     }
 
-    /** Real nodes leave what happens to be in memory in the last four bytes. */
+    /** pmxcfs sends uninitialized memory in the last four bytes. */
     @ParameterizedTest
     @ValueSource(strings = "kvstore-normal-log")
     void logEntry(String name) {

@@ -36,7 +36,7 @@ class AppendsTest {
         change(1, new Operation.Create(KEYS));
         change(1, write(KEYS, 0, "begin\n", false));
         for (OrderedGroup.Member member : group.all()) {
-            // the first one takes a round more
+            // A member's first append takes one more round.
             member.writing.append(NEW, new byte[1], results::add);
         }
         group.deliverAll();
@@ -55,7 +55,7 @@ class AppendsTest {
         member.writing.append(KEYS, text.getBytes(US_ASCII), results::add);
     }
 
-    /** The same on all nodes. */
+    /** Returns the file's content after checking that it is the same on all nodes. */
     private String content(OrderedGroup.Member... members) {
         List<String> contents = new ArrayList<>();
         for (OrderedGroup.Member member : members) {
@@ -90,8 +90,8 @@ class AppendsTest {
     }
 
     /**
-     * As one of the original sends it: where the end was for it. Not so if it was sent after the append and before that was delivered:
-     * then it is written over it, as between two originals.
+     * A pmxcfs node writes at the offset where it saw the end of the file. Its write survives unless it was sent after
+     * the append but before the append was delivered; the two then overlap, as they would between two pmxcfs nodes.
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 3})
@@ -113,7 +113,7 @@ class AppendsTest {
         change(1, Operation.Write.truncateTo(KEYS, 0));
         change(1, write(KEYS, 0, "x\n", false));
         group.deliverAll();
-        // written over what was appended in between, as on one machine
+        // The write overwrites what was appended in between, as it would on a single machine.
         assertThat(content()).isIn("x\ntwo\n", "x\no\n", "x\n");
     }
 
@@ -205,7 +205,7 @@ class AppendsTest {
                 .hasSize(6);
     }
 
-    /** As long as the ring is being formed, for example. */
+    /** Nothing is delivered while a ring is being formed, for example. */
     @Test
     void turnsLastWhileNothingIsDelivered() {
         append(group.member(1), "one\n");
@@ -232,7 +232,7 @@ class AppendsTest {
         assertThat(results).containsExactly(Result.refused(Errno.EACCES));
     }
 
-    /** Nodes come and go meanwhile; what was acknowledged is there once, and nothing is torn. */
+    /** Nodes join and leave meanwhile. Every acknowledged append appears exactly once, and none is torn. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void inAnyOrder(boolean isMixed) throws Exception {
@@ -255,7 +255,7 @@ class AppendsTest {
                 } else if (choice < 97) {
                     boolean _ = group.deliverNext();
                 } else if (choice < 98 && group.all().length > 2) {
-                    // two stay, so that somebody always has the tree
+                    // Two nodes stay, so that some node always has the tree.
                     group.leave(group.all()[2 + random.nextInt(group.all().length - 2)]);
                 } else {
                     OrderedGroup.Member _ = group.join(100 + i);

@@ -27,7 +27,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** One node of three; the test plays the cluster engine. */
+/** Tests one node of three, with the test in the role of corosync. */
 class ClusterWritingTest {
     private static final ProcessId SELF = new ProcessId(1, 1001);
     private static final RingId RING = new RingId(1, 5);
@@ -100,7 +100,7 @@ class ClusterWritingTest {
         return lines.stream().filter(line -> line.startsWith("warning")).toList();
     }
 
-    /** The other vote is that of a quorum device, or of a machine that runs only the cluster engine. */
+    /** The other vote is that of a QDevice, or of a machine that runs only corosync. */
     @Test
     void whoIsQuorateWritesAtOnceThoughAlone() {
         joinAlone();
@@ -114,8 +114,8 @@ class ClusterWritingTest {
         assertThat(warnings())
                 .as("said once")
                 .containsExactly(
-                        "warning: only this node has the newest state of the tree: no file system is in the group"
-                                + " from node 2, node 3; should they go on writing without this node, what is written now is lost");
+                        "warning: only this node has the latest changes: the process group has no pmxcfs"
+                                + " from node 2, node 3; if those nodes continue writing without this node, the changes made now will be lost");
     }
 
     @Test
@@ -129,7 +129,7 @@ class ClusterWritingTest {
         assertThat(results).isEmpty();
     }
 
-    /** Who waited would wait for nothing, and hear the wrong reason. */
+    /** Otherwise the caller would wait in vain and get the wrong error. */
     @Test
     void whoWaitsForOthersIsAnsweredWhenQuorumGoes() {
         node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
@@ -140,11 +140,11 @@ class ClusterWritingTest {
 
         assertThat(results).containsExactly(Result.refused(Errno.EACCES));
         assertThat(warnings())
-                .containsExactly("warning: answered EACCES to 1 callers who waited: quorum was lost meanwhile"
-                        + " (corosync-quorumtool -s shows who is missing)");
+                .containsExactly("warning: returned EACCES to 1 waiting requests: quorum was lost"
+                        + " (corosync-quorumtool -s shows which nodes remain)");
     }
 
-    /** The message came back from the group, and waits for an exchange of states that nobody may end. */
+    /** The message was delivered back by the group, and waits for a state exchange that may never end. */
     @Test
     void whoseMessageIsHeldHearsThatNobodyKnows() {
         node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
@@ -159,7 +159,7 @@ class ClusterWritingTest {
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
     }
 
-    /** The cluster engine was restarted: quorate again, and not yet in the group. */
+    /** corosync was restarted, and the node is quorate again but not yet in the group. */
     @Test
     void writesWaitForTheGroupToTakeTheNodeBack() {
         node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
@@ -179,7 +179,7 @@ class ClusterWritingTest {
         assertThat(results).containsExactly(Result.OK);
     }
 
-    /** A write that came while there was no quorum makes a member leave, to join again some seconds later. */
+    /** A write that was delivered without quorum makes a member leave and rejoin some seconds later. */
     @Test
     void writesWaitWhileTheNodeIsOutOfTheGroupForAMoment() {
         node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));
@@ -200,7 +200,7 @@ class ClusterWritingTest {
         assertThat(results).containsExactly(Result.OK, Result.OK);
     }
 
-    /** The cluster engine came back with another node id. */
+    /** corosync came back with another node ID. */
     @Test
     void whoWaitedForAnEarlierSelfIsAnswered() {
         node.quorumChanged(RING, true, VoteRule.ofRing(CLUSTER));

@@ -51,7 +51,7 @@ class MergeHazardsTest {
         return results;
     }
 
-    /** Makes files, each of which has to be acknowledged. */
+    /** Creates files, each of which has to be acknowledged. */
     private void write(Member member, String... names) {
         group.deliverAll();
         List<Result> results = create(member, names);
@@ -270,7 +270,10 @@ class MergeHazardsTest {
         assertThat(files(b)).containsExactly("first", "second");
     }
 
-    /** The same after a change of an mtime, such as the renewal of a lock, which gives the root that time and not the message's. */
+    /**
+     * This is the same case after an mtime change, such as a lock renewal, which gives the root that time and not the
+     * message's.
+     */
     @Test
     void aPowerFailureAfterAChangeOfAnMtimeDoesNotDropWhatAnotherHasPending() throws Exception {
         Member c = group.member(3);
@@ -334,7 +337,7 @@ class MergeHazardsTest {
                 .isEqualTo("one\n");
     }
 
-    /** The ring fell apart while node 1 was writing. No other node got the change, and its caller heard EBUSY. */
+    /** The ring broke while node 1 was writing. No other node got the change, and its caller got EBUSY. */
     @Test
     void aRepairHoldsAgainstAChangeThatWasNeverCommitted() throws Exception {
         Member c = group.member(3);

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.message.ProcessId;
 
-/** Who would have to come so that writes are kept. */
+/** Tests which nodes are reported as missing for writes to be safe. */
 class MissingVotesTest {
     @Test
     void nodesWithVotesThatAreNotThere() {

@@ -31,7 +31,9 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** File systems of several nodes. Each partition is a group whose messages are delivered one by one, when the test says so. */
+/**
+ * Simulates the file systems of several nodes. Each partition is a group whose messages the test delivers one by one.
+ */
 final class OrderedGroup {
     private static final int STARTED = 1_700_000_000;
 
@@ -60,7 +62,7 @@ final class OrderedGroup {
 
         abstract void tick();
 
-        /** SIGSTOP: its node stays in the group, and its events wait. */
+        /** Simulates SIGSTOP: the node stays in the group, and its events are queued. */
         void stop() {
             isStopped = true;
         }
@@ -120,7 +122,10 @@ final class OrderedGroup {
             return logFile.read();
         }
 
-        /** The power fails. The journal has been synced, and the commit log's file has only what it had earlier. */
+        /**
+         * Simulates a power failure. The write-ahead log has been synced, but the commit log's file has only its
+         * earlier content.
+         */
         void restartWithLogFile(byte[] earlier) throws StoreException {
             logFile.replace(earlier);
             restart();
@@ -253,7 +258,7 @@ final class OrderedGroup {
     private long seconds = 1;
     private long rings;
 
-    /** Makes a quorate group of nodes with one vote each. */
+    /** Creates a quorate group of nodes with one vote each. */
     OrderedGroup(int count) throws StoreException {
         cluster = new ClusterInformation(
                 "c",
@@ -304,7 +309,7 @@ final class OrderedGroup {
         return node;
     }
 
-    /** It ends; what it has sent and nobody has received is gone. */
+    /** Ends a process. Messages that it sent and no node has received are lost. */
     void leave(Node node) {
         nodes.remove(node);
         sent.removeIf(message -> message.sender().equals(node));
@@ -315,7 +320,10 @@ final class OrderedGroup {
         form(true, nodes.toArray(Node[]::new));
     }
 
-    /** These nodes form a ring and hear its verdict. The others notice nothing, and get no messages from them any more. */
+    /**
+     * Forms a ring of these nodes and gives them its quorum verdict. The other nodes notice nothing, and get no more
+     * messages from them.
+     */
     void form(boolean quorate, Node... ring) {
         decide(formUndecided(ring), quorate, cluster.nodes().size(), ring);
     }
@@ -347,7 +355,7 @@ final class OrderedGroup {
         List.of(ring).forEach(node -> node.give(() -> node.decide(id, quorate, rule)));
     }
 
-    /** These nodes form a quorate ring whose engine counts the votes in this way. */
+    /** Forms a quorate ring of these nodes with the given vote count. */
     void formCounted(VoteRule.Count count, Node... ring) {
         RingId id = formUndecided(ring);
         VoteRule rule = VoteRule.ofRing(cluster).counted(count);
@@ -366,7 +374,7 @@ final class OrderedGroup {
         return all()[random.nextInt(all().length)];
     }
 
-    /** The next message comes to all in its sender's partition; false if there is none. */
+    /** Delivers the next message to all nodes in its sender's partition. Returns false if there is none. */
     boolean deliverNext() {
         Sent next = sent.peek();
         if (next != null) {
@@ -375,13 +383,13 @@ final class OrderedGroup {
         return next != null;
     }
 
-    /** The next message comes to some nodes only, as when the ring breaks. */
+    /** Delivers the next message to some nodes only, as when the ring breaks. */
     void deliverNextTo(Node... receivers) {
         Sent next = sent.remove();
         List.of(receivers).forEach(node -> node.give(() -> node.receive(next.sender().id, next.message())));
     }
 
-    /** What has been sent and not delivered is lost with the ring. */
+    /** Drops the undelivered messages, as the loss of a ring does. */
     void dropUndelivered() {
         sent.clear();
     }

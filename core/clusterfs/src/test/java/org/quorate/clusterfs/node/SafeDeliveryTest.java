@@ -177,7 +177,7 @@ class SafeDeliveryTest {
 
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
         assertThat(files(a)).isEmpty();
-        assertThat(a.lines).anyMatch(line -> line.contains("no acknowledgement has come from 2/1002, 3/1003"));
+        assertThat(a.lines).anyMatch(line -> line.contains("no acknowledgement received from 2/1002, 3/1003"));
     }
 
     /** When the ring broke, node 3 delivered its own change in the place of the one that it had missed. */

@@ -24,7 +24,7 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** What real members were told and sent: ours, told the same, send the same and log the same. */
+/** Replays the inputs of recorded pmxcfs members, and checks that Quorate sends and logs the same as they did. */
 class RecordedTracesTest {
     private static final ProcessId NODE1 = new ProcessId(1, 3504);
     private static final ProcessId NODE1_LATER = new ProcessId(1, 7351);
@@ -37,7 +37,7 @@ class RecordedTracesTest {
         return new TreeReplication(tree, () -> true, reloads::add, log);
     }
 
-    /** A tree that nobody has written to but with the import of corosync.conf. */
+    /** Returns a tree whose only change is the import of corosync.conf. */
     private static Tree freshTree(int mtime) throws Exception {
         Stamp stamp = new Stamp(0, mtime, 0);
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, stamp);
@@ -45,7 +45,7 @@ class RecordedTracesTest {
         return tree;
     }
 
-    /** An entry that a leader sent. */
+    /** Returns an entry that a leader sent in a recording. */
     private static Entry sent(String trace, long inode) {
         for (JsonNode event : Vectors.lines("traces/" + trace + ".jsonl")) {
             if (event.has("hex")) {
@@ -63,7 +63,7 @@ class RecordedTracesTest {
         throw new AssertionError("no update of " + inode + " in " + trace);
     }
 
-    /** Index of a member's state in a recording: its first. */
+    /** Returns the import time from the first index that a member sent in a recording. */
     private static int importTime(String trace, int sender) {
         for (JsonNode event : Vectors.lines("traces/" + trace + ".jsonl")) {
             if (event.has("nodeid") && event.get("nodeid").asInt() == sender && event.has("hex")) {
@@ -120,7 +120,7 @@ class RecordedTracesTest {
         assertThat(node1.compared).isEqualTo((int) recorded + 4).isGreaterThan(140);
     }
 
-    /** Locks as they were when node 2 asked for them, in a tree otherwise empty. */
+    /** The tree holds only the locks, as they were when node 2 requested them. */
     @Test
     void theLowestNodeUnlocksWhatHasExpired() throws Exception {
         List<Row> rows = List.of(row(0, 0, 128, 4, "__version__"), row(4, 0, 81, 4, "priv"), row(5, 4, 5, 4, "lock"));

@@ -31,7 +31,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** Our nodes among themselves. */
+/** Tests groups that consist only of Quorate nodes. */
 class ReplicationTest {
     private static final boolean ALIKE = true;
 
@@ -66,7 +66,7 @@ class ReplicationTest {
                 .isEqualTo(2);
     }
 
-    /** docs/operating/differences.md 14: with the original, writers on all nodes wait forever. */
+    /** With pmxcfs, writers on all nodes wait forever in this case (docs/operating/differences.md 14). */
     @Test
     void aSilentMemberDoesNotHoldCallersForEver() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);
@@ -84,8 +84,8 @@ class ReplicationTest {
         }
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
         assertThat(group.node(1).lines.getLast())
-                .isEqualTo("warning: answered EBUSY to 1 callers who waited for 30 s:"
-                        + " no state has come from 3/1003, restart pmxcfs there");
+                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
+                        + " no state received from 3/1003; restart pmxcfs on that node");
         assertThat(group.node(1).tree.find(TreePath.of("a"))).isNull();
     }
 
@@ -106,8 +106,8 @@ class ReplicationTest {
         group.cut(Map.of(1, 0, 2, 0, 3, 0), ALIKE);
         group.settle();
         assertThat(lastAnswer(group, 3))
-                .isEqualTo("warning: answered EBUSY to 1 callers who waited for 30 s:"
-                        + " no sync request has come from 1/1001, restart pmxcfs there");
+                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
+                        + " no sync request received from 1/1001; restart pmxcfs on that node");
     }
 
     /** The ring is quorate, and most of its nodes are not in the group. */
@@ -120,11 +120,11 @@ class ReplicationTest {
         group.settle();
         assertThat(group.node(1).replication.members()).hasSize(2);
         assertThat(lastAnswer(group, 1))
-                .isEqualTo("warning: answered EBUSY to 1 callers who waited for 30 s:"
-                        + " node 2, node 4, node 5 are not in the group, start pmxcfs there");
+                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
+                        + " node 2, node 4, node 5 are not in the process group; start pmxcfs there");
     }
 
-    /** A member by itself, whose group the test plays. */
+    /** A single member for which the test acts as the rest of the group. */
     private static final class Played {
         final ProcessId first = new ProcessId(1, 1001);
         final ProcessId second = new ProcessId(2, 1002);
@@ -185,12 +185,12 @@ class ReplicationTest {
         return tree;
     }
 
-    /** The first member shows its tree to a node that has a tree of its own and doubts that it belongs there. */
+    /** The first member offers its tree to a node whose own tree may belong to another cluster. */
     private static Played meets(Tree theirs, String... own) throws Exception {
         return meets(theirs, null, own);
     }
 
-    /** @param third of one more member, if there is one */
+    /** @param third the tree of a third member, if there is one */
     private static Played meets(Tree theirs, @Nullable Tree third, String... own) throws Exception {
         Played node = new Played();
         ProcessId last = new ProcessId(3, 1003);
@@ -211,7 +211,7 @@ class ReplicationTest {
         return node;
     }
 
-    /** One of them would take the place of the other on all nodes, whichever has more changes. */
+    /** Otherwise the tree with more changes would replace the other on all nodes. */
     @Test
     void aTreeOfAnotherClusterIsNeitherTakenNorGiven() throws Exception {
         for (Tree theirs : List.of(grown(900, "x", "y"), grown(900, "x", "y", "z", "z1", "z2"))) {
@@ -219,8 +219,8 @@ class ReplicationTest {
             assertThat(node.replication.mode()).isEqualTo(Mode.ERROR);
             assertThat(node.sent).as("nothing but its state").hasSize(1);
             assertThat(node.lines)
-                    .anyMatch(line ->
-                            line.startsWith("crit: the others' tree has nothing in common with that of this node"))
+                    .anyMatch(line -> line.startsWith(
+                            "crit: this node's database belongs to another cluster and has nothing in common"))
                     .doesNotContain("kin");
         }
     }
@@ -232,7 +232,10 @@ class ReplicationTest {
         assertThat(node.lines).contains("kin");
     }
 
-    /** A third was away while all of its few files were replaced: that is its own affair, unless its tree would be taken. */
+    /**
+     * A third node was unreachable while all of its few files were replaced. That concerns only this node, unless its
+     * tree would lead.
+     */
     @Test
     void whoSharesNothingKeepsNobodyElseOut() throws Exception {
         Tree same = grown(500, "a", "b", "other", "more");
@@ -268,8 +271,8 @@ class ReplicationTest {
         node.replication.deliver(node.second, node.sent.getFirst(), node.now);
         assertThat(node.replication.mode()).isEqualTo(Mode.UPDATE);
         assertThat(node.lastAnswer())
-                .isEqualTo("warning: answered EBUSY to 1 callers who waited for 30 s:"
-                        + " 1/1001, the leader, has not sent all updates for 2/1002, restart pmxcfs there");
+                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
+                        + " 1/1001, the leader, has not sent all updates for 2/1002; restart pmxcfs on that node");
     }
 
     @Test
@@ -285,8 +288,8 @@ class ReplicationTest {
         node.replication.deliver(node.second, node.sent.getFirst(), node.now);
         assertThat(node.replication.mode()).isEqualTo(Mode.SYNCED);
         assertThat(node.lastAnswer())
-                .isEqualTo("warning: answered EBUSY to 1 callers who waited for 30 s:"
-                        + " 1/1001, the leader, has not sent all updates for 3/1003, restart pmxcfs there");
+                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
+                        + " 1/1001, the leader, has not sent all updates for 3/1003; restart pmxcfs on that node");
     }
 
     @Test
@@ -295,7 +298,7 @@ class ReplicationTest {
         node.replication.configurationChanged(List.of(node.second), true, node.now);
         assertThat(node.lastAnswer())
                 .isEqualTo(
-                        "warning: answered EBUSY to 1 callers who waited for 30 s: the ring does not deliver messages");
+                        "warning: returned EBUSY to 1 requests after waiting 30 s: corosync is not delivering messages");
 
         Played leader = new Played();
         Epoch epoch = new Epoch(1, 3000, leader.first);
@@ -305,8 +308,8 @@ class ReplicationTest {
         leader.deliver(leader.first, Message.STATE, epoch, older.index().encode());
         leader.replication.deliver(leader.second, leader.sent.getFirst(), leader.now);
         assertThat(leader.lastAnswer())
-                .isEqualTo("warning: answered EBUSY to 1 callers who waited for 30 s:"
-                        + " the ring does not deliver what this node, the leader, has sent for 1/1001");
+                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
+                        + " corosync is not delivering the updates that this node, the leader, sent for 1/1001");
     }
 
     @Test
@@ -357,7 +360,7 @@ class ReplicationTest {
         assertEqual(group);
     }
 
-    /** The disk fills while the node takes over what it has missed: it leaves and tries again. */
+    /** The disk fills up while the node stores the updates that it missed, so it leaves and tries again. */
     @Test
     void aNodeThatCannotStoreWhatTheLeaderSendsTriesAgain() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);
@@ -436,7 +439,7 @@ class ReplicationTest {
         return new Message.Exchange(type, Group.DCDB.protocolVersion(), 3000, epoch, body).encode();
     }
 
-    /** docs/operating/differences.md 14: with the original, callers hang and cannot be killed. */
+    /** With pmxcfs, callers hang and cannot be killed in this case (docs/operating/differences.md 14). */
     @Test
     void aNewerProtocolEndsTheServiceWithAnAnswerForEveryCaller() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);
@@ -469,14 +472,17 @@ class ReplicationTest {
         assertEqual(group);
     }
 
-    /** docs/operating/differences.md 16: after each exchange the trees are compared whole, and who differs takes the leader's. */
+    /**
+     * After each exchange the whole trees are compared, and a member that differs takes the leader's
+     * (docs/operating/differences.md 16).
+     */
     @Test
     void treesAreVerifiedWhenAnExchangeEnds() throws Exception {
         VirtualGroup group = new VirtualGroup(3, 1, Settings.DEFAULT);
         assertThat(group.node(3).lines.getLast()).isEqualTo("notice: data verification successful");
     }
 
-    /** docs/operating/differences.md 16: without a pause. */
+    /** The member rejoins without a pause (docs/operating/differences.md 16). */
     @Test
     void whoDiffersIsMadeEqualAtOnce() throws Exception {
         Settings often = new Settings(4, true, 5, 30);
@@ -497,7 +503,7 @@ class ReplicationTest {
         assertEqual(group);
     }
 
-    /** Each time all others have to wait for it. */
+    /** Each rejoin makes all other members wait. */
     @Test
     void whoDiffersAgainPauses() throws Exception {
         Played node = new Played();
@@ -539,8 +545,9 @@ class ReplicationTest {
     }
 
     /**
-     * Whatever is cut when and whatever is under way: afterwards all trees and data bases are equal and every caller has an answer.
-     * An acknowledged write can be lost here: CPG delivers to the writer before it knows that others have the message.
+     * After any partitions with any messages in flight, all trees and databases are equal and every caller has an
+     * answer. An acknowledged write can be lost here, because CPG delivers to the writer before it knows that others
+     * have the message.
      */
     @Property(tries = 300)
     void allBecomeEqual(@ForAll long seed) throws Exception {
@@ -548,8 +555,8 @@ class ReplicationTest {
     }
 
     /**
-     * Where a ring delivers nothing that its members do not all have, what was acknowledged stays. These nodes have no commit log, so the one
-     * exception of pmxcfs applies (docs/operating/guarantees.md#mixed-clusters).
+     * If a ring delivers only messages that all its members have, acknowledged writes survive. These nodes have no
+     * commit log, so the one exception of pmxcfs applies (docs/operating/guarantees.md#mixed-clusters).
      */
     @Property(tries = 500)
     void nothingAcknowledgedIsLost(@ForAll long seed) throws Exception {
@@ -568,8 +575,9 @@ class ReplicationTest {
     /**
      * The acknowledged files of a run that are of interest.
      *
-     * @param lost those that are missing in the end
-     * @param overtaken those that were written while a tree of at least as many changes was away, with a change that a leader applied early
+     * @param lost the files that are missing in the end
+     * @param overtaken the files that were written while an unreachable node had a tree of at least as many changes,
+     *     including one that a leader applied early
      */
     private record Outcome(Set<String> lost, Set<String> overtaken) {}
 

@@ -15,7 +15,7 @@ import org.quorate.clusterfs.message.StatusUpdate;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Result;
 
-/** What the status of a node does in its group, as far as the recordings show it (spec 60 §5.1). */
+/** Imitates a node's status in its group, as far as the recordings show it (spec 60 §5.1). */
 final class ScriptedStatus implements Application {
     private final TraceReplay replay;
     private final String address;

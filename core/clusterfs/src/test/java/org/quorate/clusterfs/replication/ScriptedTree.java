@@ -21,8 +21,8 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreeIndex;
 
 /**
- * Stands for a tree of which a recording shows the index and some entries only. Who leads and who lacks what it finds out as the
- * product does.
+ * Stands in for a tree of which a recording shows only the index and some entries. It determines the leader and the
+ * missing entries as the product does.
  */
 final class ScriptedTree implements Application {
     private final TraceReplay replay;

@@ -23,8 +23,9 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.message.StatusUpdate;
 
 /**
- * Feeds a state machine what a member of a real group was told, and compares what it does with what the real one did. Messages are
- * compared without their time and count, which depend on when the recording began, and without the original's junk.
+ * Feeds a state machine the recorded inputs of a pmxcfs member, and compares its actions with the recorded ones. The
+ * comparison ignores the time and count of a message, which depend on when the recording began, and pmxcfs's
+ * uninitialized bytes.
  */
 final class TraceReplay {
     private static final Settings AS_THE_ORIGINAL = new Settings(Long.MAX_VALUE / 2, false, 5, 1_000_000);
@@ -42,15 +43,15 @@ final class TraceReplay {
     int compared;
     /** Whether the clock ticks before each event. */
     boolean ticking;
-    /** Told the number of members of each configuration before the machine is. */
+    /** Receives the number of members of each configuration before the state machine does. */
     IntConsumer beforeConfiguration = members -> {};
-    /** Told the recording's number of each message before it is delivered. */
+    /** Receives each message's number in the recording before the message is delivered. */
     IntConsumer beforeDelivery = seq -> {};
 
     /**
-     * A machine for {@code self}.
+     * Creates a state machine for {@code self}.
      *
-     * @param application made with where to log
+     * @param application creates the replicated state, given the replay to log to
      */
     TraceReplay(Group group, ProcessId self, Function<TraceReplay, Application> application) {
         this(group, self, application, AS_THE_ORIGINAL);
@@ -83,7 +84,7 @@ final class TraceReplay {
         return (domain, level, text) -> lines.add("[" + domain.word() + "] " + level.word() + ": " + text);
     }
 
-    /** The state that this member sends next according to the recording. */
+    /** Returns the state that this member sends next according to the recording. */
     byte[] nextOwnState() {
         return Objects.requireNonNull(ownStates.peek(), "no own state recorded any more");
     }
@@ -92,7 +93,10 @@ final class TraceReplay {
         return feed(trace, false);
     }
 
-    /** Events that another member recorded: what was delivered to it was delivered to this one, too. */
+    /**
+     * Feeds the events that another member recorded. Whatever was delivered to that member was also delivered to this
+     * one.
+     */
     TraceReplay feedFromOtherMember(String trace) {
         return feed(trace, true);
     }
@@ -185,7 +189,7 @@ final class TraceReplay {
         byte[] payload = payload(event);
         boolean isNormal = Endian.LITTLE.getU16(payload, 0) == 0;
         if (isNormal && sent.stream().noneMatch(each -> isSame(each, payload))) {
-            // Somebody on this node wrote something.
+            // A caller on this node wrote something.
             machine.send(
                     Endian.LITTLE.getU16(payload, 2),
                     Arrays.copyOfRange(payload, Message.NORMAL_HEADER, payload.length),
@@ -199,7 +203,7 @@ final class TraceReplay {
     }
 
     private void expectSent(byte[] payload, JsonNode event) {
-        // Updates come in any order, everything else in that of the recording.
+        // Updates may come in any order; all other messages must come in the order of the recording.
         boolean isUpdate = Endian.LITTLE.getU16(payload, 0) == Message.UPDATE;
         for (int i = 0; i < (isUpdate ? sent.size() : Math.min(1, sent.size())); i++) {
             if (isSame(sent.get(i), payload)) {
@@ -215,7 +219,7 @@ final class TraceReplay {
                         .toList());
     }
 
-    /** All that it sent was recorded. */
+    /** Asserts that the state machine sent nothing beyond the recording. */
     void assertNothingElseWasSent() {
         assertThat(sent).as("sent, but not recorded").isEmpty();
         assertThat(joins).isZero();
@@ -260,7 +264,7 @@ final class TraceReplay {
         return processes;
     }
 
-    /** Lets the machine find all members equal to it, as they were when the recording began. */
+    /** Brings the state machine in sync with all members, as it was when the recording began. */
     TraceReplay synchronised(List<ProcessId> members, Epoch epoch, byte[] state, double t) {
         startOfTime = Math.floor(t) - 1000;
         Now now = new Now((int) (long) t, 1000);

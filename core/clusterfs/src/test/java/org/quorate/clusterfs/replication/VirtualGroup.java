@@ -30,8 +30,9 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * Nodes in a group with the promises of corosync's CPG: one order of messages and changes for all who stay together; what was sent
- * before a change and reached nobody comes after it. Chance, from a seed, decides when what is delivered.
+ * Simulates a group with the guarantees of corosync's CPG. Members that stay together see one order of messages and
+ * membership changes, and a message that was sent before a change and reached no member is delivered after it. A seeded
+ * random generator schedules the deliveries.
  */
 final class VirtualGroup {
     private record Sent(ProcessId sender, byte[] message) {}
@@ -128,7 +129,7 @@ final class VirtualGroup {
             };
         }
 
-        /** As a caller on its mount. */
+        /** Submits an operation as a caller on the node's mount would. */
         void call(Operation operation, Consumer<Result> caller) {
             switch (new Admission(tree).decide(operation, quorum().isQuorate())) {
                 case Admission.Answer answer -> caller.accept(answer.result());
@@ -144,11 +145,11 @@ final class VirtualGroup {
         }
     }
 
-    /** Nodes that hear each other. */
+    /** A set of nodes that can reach each other. */
     private static final class Ring {
         final Set<ProcessId> nodes = new HashSet<>();
         final Deque<Sent> pending = new ArrayDeque<>();
-        /** Who is in the group, in order of joining. */
+        /** The members of the group, in order of joining. */
         final List<ProcessId> members = new ArrayList<>();
     }
 
@@ -202,13 +203,13 @@ final class VirtualGroup {
                 .orElseThrow();
     }
 
-    /** Time goes on by a second. */
+    /** Advances the time by one second. */
     void tick() {
         seconds++;
         nodes.values().forEach(node -> node.replication.tick(now()));
     }
 
-    /** Delivers one message, or one change that somebody asked for; false if there is nothing to do. */
+    /** Delivers one message or one requested membership change. Returns false if there is nothing to do. */
     boolean step() {
         for (Ring ring : rings) {
             if (!ring.pending.isEmpty()) {
@@ -263,16 +264,16 @@ final class VirtualGroup {
     }
 
     /**
-     * Cuts the network into parts, or joins it: each node goes to the part that {@code parts} names.
+     * Partitions or merges the network: each node goes to the partition that {@code parts} names.
      *
-     * @param alike whether all parts have received the same of what was under way, as with messages sent "safe"
+     * @param alike whether all partitions have received the same in-flight messages, as with "safe" delivery
      */
     void cut(Map<Integer, Integer> parts, boolean alike) {
         Map<Integer, Ring> next = new LinkedHashMap<>();
         for (Ring old : rings) {
-            // Each part has received some of what is under way, and all that a member of it sent and anybody received:
-            // a sender
-            // keeps its own. What nobody has received is sent again.
+            // Each partition has received some of the in-flight messages. That includes every message that one of its
+            // members sent and any node received, because a sender keeps its own. Messages that no node has received
+            // are resent.
             List<Sent> pending = new ArrayList<>(old.pending);
             Map<Integer, Integer> received = new LinkedHashMap<>();
             int all = random.nextInt(pending.size() + 1);

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys and values of round robin data bases (spec 60 §5.5). */
+/** Tests the keys and values of RRD samples (spec 60 §5.5). */
 class RrdSampleTest {
     private static RrdSample sample(String name, String text) {
         return Objects.requireNonNull(RrdSample.of(name, text));

@@ -19,7 +19,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** The texts of generated files, beside those of the original (spec 60 §5.3). */
+/** Compares the generated files with those of pmxcfs (spec 60 §5.3). */
 class NodeStatusTest {
     private static final Stamp STAMP = new Stamp(0, 1795332920, 0);
 
@@ -39,7 +39,7 @@ class NodeStatusTest {
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, STAMP);
         NodeStatus status = status("pxnl");
         String recorded = Vectors.text("files/local.version");
-        // the recording is of a tree that has seen changes
+        // The recorded tree has already seen changes.
         assertThat(status.versionText(tree))
                 .isEqualTo(recorded.replaceAll("\"vmlist\": \\d+", "\"vmlist\": 0")
                         .replaceAll("(\"[a-z][-a-z/.]*\\.[-a-z.]+\"|\"ha/[a-z_]+\"|\"sdn/[-a-z.]+\"): \\d+", "$1: 1"));
@@ -59,7 +59,7 @@ class NodeStatusTest {
                         new ClusterInformation.Node("pxn1", 1, 1),
                         new ClusterInformation.Node("pxn2", 2, 1),
                         new ClusterInformation.Node("pxn3", 3, 1)));
-        // heard before the configuration is known: not kept
+        // A key that arrives before the configuration is known is dropped.
         status.setRemote(2, "nodeip", "10.77.0.9\0".getBytes(UTF_8), 0);
         for (int i = 0; i < 3; i++) {
             status.clusterChanged(cluster);

@@ -10,11 +10,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that works on a mount, with what the kernel in between does itself: it follows the links at the top, finds entries
- * before it asks for operations on them, and cuts writes into pieces.
+ * Simulates a process that works on a mount, including the kernel's part: it follows the top-level links, looks up
+ * entries before it operates on them, and splits writes into pieces.
  */
 final class Caller {
-    /** What came of a call: OK or the name of an error number. */
+    /** The outcome of a call: OK or the name of an errno. */
     record Outcome(String result, @Nullable Object value) {
         static final Outcome OK = new Outcome("OK", null);
 

@@ -9,12 +9,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
 
-/** Each limit of a tree, reached, passed by one and by ten times; and trees beyond them, which others have made. */
+/**
+ * Tests each limit of a tree when it is reached, exceeded by one and exceeded tenfold, and oversized trees that other
+ * nodes have made.
+ */
 class LimitsTest {
     private static final int MIB = 1 << 20;
     private static final Stamp STAMP = new Stamp(0, 1795334209, 5000);
     private static final int FILES = 128;
-    /** All files have one content, so that a full tree takes no memory. */
+    /** All files share one content, so that a full tree takes no memory. */
     private static final byte[] CONTENT = new byte[MIB];
 
     private final List<String> lines = new ArrayList<>();
@@ -81,7 +84,7 @@ class LimitsTest {
         assertThat(lines).isEmpty();
     }
 
-    /** Somebody without limits has made it: everything but growth is possible. */
+    /** A node without limits made this tree. Everything but growth is possible. */
     @Test
     void aTreeOfTenTimesTheSizeCanBeReadAndShrunk() throws Exception {
         Tree tree = tree(10 * FILES, CONTENT);
@@ -107,7 +110,7 @@ class LimitsTest {
         assertThat(done(tree, new Operation.MakeDirectory(path("more")))).isEqualTo(Errno.ENOSPC);
         assertThat(create(tree, "f1")).isEqualTo(Errno.EEXIST);
         assertThat(write(tree, "f1", 0, 1)).isNull();
-        // the group delivers what another node has let in
+        // The group delivers a change that another node has admitted.
         assertThat(tree.apply(new Operation.Create(path("others")), STAMP).errno())
                 .isNull();
         assertThat(done(tree, new Operation.Delete(path("f1")))).isNull();
@@ -133,7 +136,7 @@ class LimitsTest {
         assertThat(done(tree, new Operation.Rename(path(at), path(at + "e")))).isEqualTo(Errno.ENAMETOOLONG);
     }
 
-    /** Some kernels let longer names through; others could not list their directory. */
+    /** Some kernels allow longer names, but other kernels could not list their directory. */
     @Test
     void aNameHasWhatEveryKernelTakes() throws Exception {
         Tree tree = tree(0, CONTENT);
@@ -147,7 +150,7 @@ class LimitsTest {
         }
     }
 
-    /** An original lets everything in. Before it ends the process, the tree stays as it is, and says so once. */
+    /** pmxcfs admits everything. Rather than run out of memory, the tree stops changing and logs that once. */
     @Test
     void whatTheGroupDeliversIsTakenWhileThereIsMemory() throws Exception {
         Tree tree = tree(FILES, CONTENT);
@@ -161,7 +164,7 @@ class LimitsTest {
         assertThat(lines)
                 .singleElement()
                 .asString()
-                .startsWith("the tree that the others have needs 129 MiB of memory, and this process may use 128 MiB");
+                .startsWith("the cluster's files need 129 MiB of memory, but this process may use only 128 MiB");
         assertThat(Objects.requireNonNull(tree.find(path("f1"))).size()).isEqualTo(MIB);
         assertThat(tree.hasMemoryFor(0)).isFalse();
     }

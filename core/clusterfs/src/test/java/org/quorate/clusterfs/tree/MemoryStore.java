@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Rows in memory, as a data base would keep them; fails when told to. */
+/** Keeps rows in memory as a database would, and fails on request. */
 public final class MemoryStore implements TreeStore {
     private final TreeMap<Long, Row> rows = new TreeMap<>(Long::compareUnsigned);
     private boolean full;

@@ -19,8 +19,8 @@ import org.quorate.clusterfs.Vectors;
 import org.quorate.clusterfs.log.LogSink;
 
 /**
- * What the original answered on its mount, step by step, asked of the tree (spec 60 §6.4). Steps that never come to the tree are
- * left to the mount; the tests count them.
+ * Replays against the tree the recorded answers of pmxcfs's mount, step by step (spec 60 §6.4). Steps that never reach
+ * the tree are left to the tests of the mount, and are counted here.
  */
 class RecordedBehaviourTest {
     private static final int NOW = 1795334209;
@@ -41,14 +41,14 @@ class RecordedBehaviourTest {
         return Tree.create(TreeStore.NONE, LogSink.NONE, stamp(0));
     }
 
-    /** A node in local mode. */
+    /** Replays a table on a node in local mode. */
     private Tree replayLocally(String table) throws StoreException {
         Tree tree = newTree();
         replay(table, tree, "pxnl", true, operation -> tree.applyLocally(operation, stamp(0)));
         return tree;
     }
 
-    /** A node in a group of which every message comes back at once. */
+    /** Returns a node in a group that delivers every message at once. */
     private Function<Operation, Result> group(Tree tree, boolean quorate) {
         Admission admission = new Admission(tree);
         return operation -> switch (admission.decide(operation, quorate)) {
@@ -155,7 +155,7 @@ class RecordedBehaviourTest {
         }
     }
 
-    /** Why the step does not come to the tree; null if it does. */
+    /** Returns why the step does not reach the tree, or null if it does. */
     private static @Nullable String leftToTheMount(String op, List<JsonNode> arguments) {
         if (Set.of(
                         "symlink",

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.quorate.clusterfs.Vectors;
 
-/** A tree of the original with the sums that were computed of it. */
+/** A tree recorded from pmxcfs, with its checksums. */
 public record RecordedTree(
         List<Entry> entries, List<Checksum> digests, List<Checksum> lockChecksums, byte[] index, Checksum checksum) {
     public static RecordedTree read(String name) {
@@ -46,7 +46,7 @@ public record RecordedTree(
                         HexFormat.of().parseHex(json.get("data_hex").asText()));
     }
 
-    /** As a data base would keep them. */
+    /** Returns the entries as database rows. */
     public List<Row> rows() {
         return entries.stream()
                 .map(entry -> new Row(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
 
-/** What is stored must be a tree (spec 60 §3.4). */
+/** Tests that stored rows must form a valid tree (spec 60 §3.4). */
 class TreeLoaderTest {
     private static final Row VERSION = row(0, 0, 9, 8, "__version__", null);
 
@@ -45,14 +45,14 @@ class TreeLoaderTest {
         assertThat(load().root()).isEqualTo(Entry.root(1, 0, 77));
     }
 
-    /** The next new file must not take the number of one that is there. */
+    /** The next new file must not reuse the inode of an existing one. */
     @Test
     void aMissingVersionIsThatOfTheLastChange() throws Exception {
         Tree tree = load(row(2, 0, 7, 8, "f", new byte[2]), row(5, 0, 5, 4, "d", null));
         assertThat(tree.root()).isEqualTo(Entry.root(7, 1, 1000));
         assertThat(lines)
                 .containsExactly(
-                        "database the data base has no row '__version__': the tree has the version of its last change, 7");
+                        "database the database has no row '__version__'; using the version of its last change, 7");
         assertThat(tree.apply(new Operation.Create(TreePath.of("g")), new Stamp(0, 78, 0))
                         .isOk())
                 .isTrue();

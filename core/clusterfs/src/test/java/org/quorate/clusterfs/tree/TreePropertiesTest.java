@@ -13,7 +13,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import org.quorate.clusterfs.log.LogSink;
 
-/** What holds after any operations at all, lawful or not. */
+/** Checks the invariants that hold after any sequence of valid or invalid operations. */
 class TreePropertiesTest {
     private static final Stamp START = new Stamp(0, 5, 0);
 
@@ -77,7 +77,7 @@ class TreePropertiesTest {
         assertThat(one.usage().bytes())
                 .isEqualTo(one.entries().stream().mapToLong(Entry::size).sum());
         Tree stored = Tree.load(store.rows(), TreeStore.NONE, LogSink.NONE, START);
-        // A size without data is not kept by a data base: the original's schema has no place for it.
+        // A database does not preserve a size without data, because pmxcfs's schema has no column for it.
         List<Entry> shown = one.entries();
         assertThat(stored.entries())
                 .map(Entry::inode)
@@ -91,7 +91,7 @@ class TreePropertiesTest {
                 .isSubsetOf(one.guests().guests().stream().map(Guest::vmid).toList());
     }
 
-    /** A node that lacks some of the operations gets there by what the leader's index says it lacks. */
+    /** A node that missed some operations catches up with the entries that the leader's index shows it to lack. */
     @Property(tries = 300)
     void updatesBringAnyTreeToTheLeaders(@ForAll("steps") List<Step> common, @ForAll("steps") List<Step> rest)
             throws Exception {

@@ -244,7 +244,10 @@ class TreeTest {
         assertThat(entry("f").content()).hasSize(3);
     }
 
-    /** As real nodes do it, so that sums agree; but here its row goes too, and the next start finds a tree. */
+    /**
+     * pmxcfs does the same, so the checksums agree. Here the target's row is deleted too, so the next start finds a
+     * valid tree.
+     */
     @Test
     void renamingAFullDirectoryOverAnEmptyOneTakesTheTargetAway() throws Exception {
         mkdir("full");
