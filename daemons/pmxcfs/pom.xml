@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-pmxcfs</artifactId>
   <name>Quorate pmxcfs</name>
-  <description>The cluster file system as a process: mount, owner's thread, groups.</description>
+  <description>The cluster file system daemon: the mount, the owner thread and the CPG groups.</description>
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
@@ -27,7 +27,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
-    <!-- what was recorded of the original's mount and databases, replayed on ours -->
+    <!-- The tests replay the recordings of pmxcfs's mount and databases. -->
     <testResources>
       <testResource><directory>src/test/resources</directory></testResource>
       <testResource>

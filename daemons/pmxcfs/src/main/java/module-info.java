@@ -1,5 +1,8 @@
-/** The cluster file system as a process: the mount, the thread that owns the tree, the groups of the cluster. */
-@SuppressWarnings("module") // The command line is compiled later.
+/**
+ * The daemon of the cluster file system: the mount, the thread that owns the tree, and the connection to the cluster's
+ * groups.
+ */
+@SuppressWarnings("module") // The command line module, to which packages are exported, is compiled later.
 module org.quorate.pmxcfs {
     requires org.quorate.host;
     requires transitive org.quorate.base;

@@ -22,13 +22,14 @@ import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 
 /**
- * Hands the tree's {@code corosync.conf} from the owner's thread to one that may wait: for disks, for the name service, for other nodes.
+ * Passes the tree's {@code corosync.conf} from the owner thread to a worker thread that may block on disks, on name
+ * resolution and on other nodes.
  */
 final class ConfigurationSync implements TreeReplication.CorosyncConfListener, AutoCloseable {
     static final TreePath COROSYNC_CONF = TreePath.of("corosync.conf");
 
     private static final long LOOK_EVERY_MILLIS = 250;
-    /** More than the other nodes are waited for, and a reload after that. */
+    /** The time to wait for a reload. It exceeds the wait for the other nodes plus the reload that follows. */
     private static final Duration RELOAD_PATIENCE = Duration.ofSeconds(15);
 
     private static final Duration START_PATIENCE = Duration.ofSeconds(5);
@@ -43,9 +44,9 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
     private final Condition progress = lock.newCondition();
     private volatile byte[] content = {};
     private volatile boolean stopping;
-    /** Of the last change that was handed over. */
+    /** The number of the last change that was passed to the worker thread. */
     private final AtomicLong latest = new AtomicLong();
-    /** Of the last change whose fate is decided. */
+    /** The number of the last change whose outcome is decided. */
     private long settled;
 
     private @Nullable Thread thread;
@@ -55,7 +56,10 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
         this.log = log;
     }
 
-    /** The tree's file as it is now; empty if it has none. Not to be changed. */
+    /**
+     * Returns the current content of the tree's file, or an empty array if there is none. The array must not be
+     * modified.
+     */
     byte[] content() {
         return content;
     }
@@ -70,8 +74,8 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
     }
 
     /**
-     * Begins. What was changed before is done when this returns, so that a cluster engine that is started then finds it, unless the name
-     * service is silent: the mount does not wait for that.
+     * Starts the worker thread. Earlier changes are written when this returns, so that a corosync started afterwards
+     * finds them. The exception is a name service that does not respond, because the mount does not wait for that.
      */
     void start(CorosyncConfGuard guard) {
         CountDownLatch first = new CountDownLatch(1);
@@ -81,7 +85,7 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
                 log.log(
                         Domain.MAIN,
                         Level.WARNING,
-                        "corosync.conf: the name service does not answer; the machine's file follows later");
+                        "corosync.conf: name resolution is not responding; the local file will be updated later");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -89,8 +93,8 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
     }
 
     /**
-     * Waits until the cluster engine runs with what the tree has now, or does not and the log says why; a bounded time. For whoever has
-     * changed it, and goes on with what needs the new configuration.
+     * Waits for a bounded time until corosync runs with the tree's current file, or has failed to and the log says why.
+     * A caller that changed the file can then continue with steps that need the new configuration.
      */
     void awaitEngine() {
         long awaited = latest.get();
@@ -109,7 +113,7 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
             log.log(
                     Domain.DCDB,
                     Level.WARNING,
-                    "the cluster engine does not run with the new corosync.conf after %d s: whoever has changed it waits no longer"
+                    "corosync has not loaded the new corosync.conf after %d s; the write that changed it returns without waiting"
                             .formatted(RELOAD_PATIENCE.toSeconds()));
         }
     }
@@ -155,11 +159,11 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
         } catch (InterruptedException | ServiceStoppedException stop) {
             stopping = true;
         } catch (RuntimeException broken) {
-            // The tree and its mount do not depend on it.
+            // The tree and its mount keep working without this thread.
             log.log(
                     Domain.MAIN,
                     Level.CRIT,
-                    "internal error, please report it: corosync.conf is not followed any more: " + broken);
+                    "internal error, please report it: the local corosync.conf is no longer updated: " + broken);
         } finally {
             first.countDown();
             stopping = true;
@@ -167,7 +171,7 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
         }
     }
 
-    /** Ends; what is being written is whole. */
+    /** Stops the worker thread. A file that is being written is completed. */
     @Override
     public void close() {
         stopping = true;
@@ -175,7 +179,10 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
         if (started != null) {
             try {
                 if (!started.join(CLOSE_PATIENCE)) {
-                    log.log(Domain.MAIN, Level.WARNING, "corosync.conf: the name service does not answer; leaving");
+                    log.log(
+                            Domain.MAIN,
+                            Level.WARNING,
+                            "corosync.conf: name resolution is not responding; exiting anyway");
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -183,7 +190,7 @@ final class ConfigurationSync implements TreeReplication.CorosyncConfListener, A
         }
     }
 
-    /** What nodes tell each other, by the thread that owns all that is known of them. */
+    /** Exchanges status keys with the other nodes through the owner thread, which holds all node status. */
     record StatusKeys(FileService files) implements CorosyncConfGuard.Peers {
         @Override
         public void tell(String key, byte[] value) {

@@ -15,11 +15,12 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.file.OpenGate;
 
 /**
- * Programs that read {@code config.db} themselves, to back it up for example: whoever opens it waits until it has all changes. Where the
- * kernel lets this process hold nobody up, the data base has them some seconds later, as ever.
+ * Flushes the database for programs that read {@code config.db} directly, for example to back it up. A program that
+ * opens the file waits until it has all changes. If the kernel does not let this process delay opens, the database gets
+ * the changes some seconds later, as usual.
  */
 final class DatabaseReaders implements AutoCloseable {
-    /** For a disk that hangs: then a reader gets what there is. */
+    /** The longest time that a reader waits. If the disk hangs, the reader then gets the database as it is. */
     private static final long PATIENCE_SECONDS = 2;
 
     private final OpenGate gate;
@@ -33,11 +34,10 @@ final class DatabaseReaders implements AutoCloseable {
         this.owner = owner;
         this.database = database;
         this.log = log;
-        this.thread =
-                Thread.ofPlatform().daemon().name("readers of the data base").unstarted(this::run);
+        this.thread = Thread.ofPlatform().daemon().name("database readers").unstarted(this::run);
     }
 
-    /** Begins; null if there is no need, or no right to. */
+    /** Starts watching for readers. Returns null if that is unnecessary or not permitted. */
     static @Nullable DatabaseReaders start(Path file, FileSystemThread owner, JournaledDatabase database, LogSink log) {
         if (!database.mayLag()) {
             return null;
@@ -47,7 +47,10 @@ final class DatabaseReaders implements AutoCloseable {
             readers.thread.start();
             return readers;
         } catch (PosixException e) {
-            log.log(Domain.DATABASE, Level.DEBUG, "who opens " + file + " may miss some seconds: " + e.getMessage());
+            log.log(
+                    Domain.DATABASE,
+                    Level.DEBUG,
+                    "programs that open " + file + " may miss the latest changes: " + e.getMessage());
             return null;
         }
     }
@@ -62,7 +65,10 @@ final class DatabaseReaders implements AutoCloseable {
                 giveBack(visitor);
             }
         } catch (PosixException e) {
-            log.log(Domain.DATABASE, Level.WARNING, "who opens the data base may miss some seconds: " + e.getMessage());
+            log.log(
+                    Domain.DATABASE,
+                    Level.WARNING,
+                    "programs that open the database may miss the latest changes: " + e.getMessage());
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
         } finally {
@@ -78,12 +84,15 @@ final class DatabaseReaders implements AutoCloseable {
                 isReady.countDown();
             });
         } catch (ServiceStoppedException ended) {
-            return; // the data base is being closed, or stays as it is
+            return; // The database is being closed, or will not change any more.
         }
         boolean _ = isReady.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** By the owner's thread, so not within a transaction: SQLite's locks on the file go with the descriptor. */
+    /**
+     * Closes the reader's descriptor on the owner thread, and thus outside a transaction, because closing it releases
+     * SQLite's locks on the file.
+     */
     private void giveBack(OpenGate.Visitor visitor) {
         try {
             owner.execute(visitor::close);
@@ -92,7 +101,7 @@ final class DatabaseReaders implements AutoCloseable {
         }
     }
 
-    /** Lets everybody in. Before the owner's thread ends. */
+    /** Stops delaying readers. It must be called before the owner thread ends. */
     @Override
     public void close() {
         gate.stop();

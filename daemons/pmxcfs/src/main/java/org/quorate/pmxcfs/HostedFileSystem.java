@@ -8,12 +8,12 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 
 /**
- * The cluster file system in a process that is there for something else, the ring. Whatever becomes of it, it ends itself and not the
- * process, whose signals are none of its business.
+ * Runs the cluster file system inside the process that runs corosync. If the file system fails, only it stops and the
+ * process continues. It does not handle the process's signals.
  */
 public final class HostedFileSystem {
     private static final String WITHOUT =
-            "the ring goes on without the cluster file system; restart the daemon to have it again";
+            "corosync continues without the cluster file system; restart the daemon to start it again";
 
     private final PmxcfsOptions options;
     private final LogOutput log;
@@ -24,17 +24,19 @@ public final class HostedFileSystem {
     }
 
     /**
-     * One that does not run yet.
+     * Creates a file system that is not running yet.
      *
-     * @param words as on the command line of its own process
-     * @param errors gets its log, as does the system's
-     * @throws IllegalArgumentException if they are wrong, or for a process of its own only; says which and why
+     * @param words the arguments, as on the command line of a separate process
+     * @param errors receives the log, in addition to the system log
+     * @throws IllegalArgumentException if an argument is invalid or applies only to a separate process; the message
+     *     says which and why
      */
     public static HostedFileSystem of(List<String> words, PrintStream errors) {
         try {
             PmxcfsOptions options = PmxcfsOptions.parse(words);
             if (options.foreground() || options.detached() || options.help()) {
-                throw new IllegalArgumentException("--foreground, --detached and --help are for a process of its own");
+                throw new IllegalArgumentException(
+                        "--foreground, --detached and --help apply only to a separate pmxcfs process");
             }
             return new HostedFileSystem(options, errors);
         } catch (PmxcfsOptions.UsageException e) {
@@ -42,12 +44,12 @@ public final class HostedFileSystem {
         }
     }
 
-    /** Whether an option of the file system's command line has no value. */
+    /** Returns whether a command-line option of the file system takes no value. */
     public static boolean isSwitch(String option) {
         return PmxcfsOptions.SWITCHES.contains(option);
     }
 
-    /** Runs until it is to end, or cannot go on, which the log tells with the reason. */
+    /** Runs until {@code end} is counted down or the file system fails. A failure is logged with its reason. */
     public void run(CountDownLatch end) throws InterruptedException {
         try (StartedFileSystem started = StartedFileSystem.start(options, log)) {
             while (!end.await(1, TimeUnit.SECONDS)) {

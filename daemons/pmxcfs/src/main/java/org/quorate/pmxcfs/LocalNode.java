@@ -5,13 +5,13 @@ import org.quorate.base.IpAddress;
 import org.quorate.host.HostName;
 
 /**
- * This node among the nodes.
+ * The identity of this node.
  *
- * @param name by which others know it
- * @param address by which others may reach it
+ * @param name the name by which other nodes know it
+ * @param address the address at which other nodes can reach it
  */
 record LocalNode(String name, String address) {
-    /** As the options say, else as the machine is called (spec 60 §1.3). */
+    /** Takes the name and address from the options, or else from the machine's host name (spec 60 §1.3). */
     static LocalNode of(PmxcfsOptions options) throws StartFailure {
         String name = options.nodeName() == null ? machine() : options.nodeName();
         return new LocalNode(name, options.nodeAddress() == null ? resolved(name) : options.nodeAddress());

@@ -13,7 +13,10 @@ import org.quorate.pmxcfs.files.DebugSwitch;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.local.Syslog;
 
-/** Lines to the system's log and, while there is somebody to read it, to standard error (spec 60 §1.6). Any thread may log. */
+/**
+ * Writes log lines to the system log and, until the process goes to the background, to standard error (spec 60 §1.6).
+ * Any thread may log.
+ */
 final class LogOutput implements LogSink, DebugSwitch {
     private static final String IDENT = "pmxcfs";
     private static final int LONGEST = 8191;
@@ -33,12 +36,12 @@ final class LogOutput implements LogSink, DebugSwitch {
         try {
             return new Syslog(IDENT);
         } catch (PosixException none) {
-            // a machine without a system log has standard error
+            // A machine without a system log still has standard error.
             return null;
         }
     }
 
-    /** The process goes to the background. */
+    /** Stops logging to standard error, because the process goes to the background. */
     void endStandardError() {
         toStandardError = false;
     }

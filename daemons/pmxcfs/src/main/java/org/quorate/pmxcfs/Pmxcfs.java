@@ -21,31 +21,37 @@ import org.quorate.posix.process.Session;
  * standard output to close. It then holds {@link #READY}, or the exit status of a start that has failed.
  */
 public final class Pmxcfs {
-    /** What {@code --help} prints: the original's text, which {@code -h} prints alone, and the options that it has not. */
+    /**
+     * The output of {@code --help}: pmxcfs's text, which is all that {@code -h} prints, followed by the options that
+     * pmxcfs lacks.
+     */
     public static final String HELP = PmxcfsOptions.HELP + """
             Options of Quorate:
-              --mount DIR, --no-mount   Where it is mounted (default /etc/pve), or not at all
-              --state-dir DIR           Data base, journal and lock (default /var/lib/pve-cluster)
-              --majority-writes         Write only with running file systems on nodes with most votes
-              --database-lag SECONDS    How long config.db may lack changes (default 60)
+              --mount DIR, --no-mount   Mount point (default /etc/pve), or do not mount
+              --state-dir DIR           Database and write-ahead log (default /var/lib/pve-cluster)
+              --majority-writes         Write only if pmxcfs runs on nodes with a majority of votes
+              --database-lag SECONDS    How long config.db may lag behind (default 60)
               --run-dir DIR             Restart flag and control socket (default /run/pve-cluster)
-              --pid-file FILE           Default /var/run/pve-cluster.pid
-              --corosync-conf FILE      The machine's (default /etc/corosync/corosync.conf)
-              --node-name NAME          Instead of the machine's name
-              --node-ip ADDRESS         Instead of what that resolves to
-              --client-sockets DIR      The cluster engine's, if it was started with this option
+              --pid-file FILE           PID file (default /var/run/pve-cluster.pid)
+              --corosync-conf FILE      Local corosync.conf (default /etc/corosync/corosync.conf)
+              --node-name NAME          Node name (default: the host name)
+              --node-ip ADDRESS         Node address (default: what the node name resolves to)
+              --client-sockets DIR      corosync's socket directory, if it was started with this option
               --group NAME              Group of all files (default www-data)
-              --rrd-dir DIR             Round robin data bases (default /var/lib/rrdcached/db)
-              --rrdcached SOCKET        Who keeps them (default /var/run/rrdcached.sock)
-              --no-rrd                  None of them
-              --ipc-name NAME           Of the status service (default pve2)
+              --rrd-dir DIR             Directory of the RRD files (default /var/lib/rrdcached/db)
+              --rrdcached SOCKET        Socket of rrdcached (default /var/run/rrdcached.sock)
+              --no-rrd                  Do not write RRD files
+              --ipc-name NAME           Name of the status service (default pve2)
 
             """;
 
     private static final int NORMAL = 0;
     private static final int FAILED = 255;
     private static final int LOOK_EVERY_MILLIS = 1000;
-    /** The original's parent gets a byte when the file system is mounted; ours gets this word. */
+    /**
+     * The word that the parent process receives when the file system is mounted. In pmxcfs the parent receives a single
+     * byte.
+     */
     static final String READY = "ready";
 
     private final PmxcfsOptions options;
@@ -58,13 +64,13 @@ public final class Pmxcfs {
     }
 
     public static void main(String[] arguments) {
-        // libraries log to nobody here; that nobody is there need not be said
+        // No logging backend is installed for libraries, and this suppresses SLF4J's warning about that.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         System.exit(run(List.of(arguments), System.out, System.err));
     }
 
     /**
-     * Runs until the end.
+     * Runs the daemon until it exits.
      *
      * @param arguments as on the command line, without the command's name
      * @return the exit status of the process
@@ -107,7 +113,7 @@ public final class Pmxcfs {
             if (last.matches("[0-9]{1,3}")) {
                 return Integer.parseInt(last);
             }
-            errors.println("quorate: pmxcfs ended before it was ready");
+            errors.println("quorate: pmxcfs exited before it was ready");
         } catch (IOException e) {
             errors.println("quorate: cannot start pmxcfs in the background: " + e.getMessage());
         }
@@ -140,7 +146,7 @@ public final class Pmxcfs {
         }
     }
 
-    /** Waits for a signal, an unmount from outside, or a failure; the exit status. */
+    /** Waits for a signal, an external unmount or a failure, and returns the exit status. */
     private static int awaitEnd(StartedFileSystem started, Signals signals) throws StartFailure {
         try {
             while (true) {
@@ -163,7 +169,7 @@ public final class Pmxcfs {
         }
     }
 
-    /** From now on they end the file system in order. */
+    /** Takes over the termination signals, so that from now on they shut the file system down cleanly. */
     private static Signals signals() throws StartFailure {
         try {
             return new Signals(EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
@@ -180,7 +186,7 @@ public final class Pmxcfs {
         try {
             Session.start();
         } catch (PosixException e) {
-            // it already leads a session: as good
+            // The process already leads a session, which is just as good.
         }
         try {
             Session.redirectStandardStreams();

@@ -11,29 +11,32 @@ import org.quorate.pmxcfs.rrd.RrdFiles;
 import org.quorate.pmxcfs.store.JournaledDatabase;
 
 /**
- * Command line (spec 60 §1.1), and the options that keep everything in other places than the original's, so that several nodes run on
- * one machine.
+ * The command line (spec 60 §1.1), plus options that override pmxcfs's fixed paths so that several nodes can run on one
+ * machine.
  *
  * @param debug {@code -d}
  * @param foreground {@code -f}
  * @param local {@code -l}
  * @param help {@code -h}
- * @param detached {@code --detached}: who started the process in the background reads from it how the start went
+ * @param detached {@code --detached}: the parent that started this process in the background reads the result of the
+ *     start from it
  * @param majorityWrites {@code --majority-writes}: writes need running file systems with a majority of the votes
  * @param mount {@code --mount}; null with {@code --no-mount}
- * @param stateDirectory {@code --state-dir}: data base, its journal and lock file
- * @param databaseLag {@code --database-lag}: seconds after which the data base has what is in the journal; 0 for at once
- * @param runDirectory {@code --run-dir}: restart flag and control socket
+ * @param stateDirectory {@code --state-dir}: holds the database, its write-ahead log and the lock file
+ * @param databaseLag {@code --database-lag}: the seconds after which logged changes are flushed to the database; 0 for
+ *     at once
+ * @param runDirectory {@code --run-dir}: holds the restart flag and the control socket
  * @param pidFile {@code --pid-file}
- * @param corosyncConf {@code --corosync-conf}: the machine's file
- * @param nodeName {@code --node-name}; null for the machine's
- * @param nodeAddress {@code --node-ip}; null for what the name resolves to
- * @param group {@code --group}: of all files; null for the original's or, of a user without privileges, his own
- * @param clientSockets {@code --client-sockets}: directory where the cluster engine is found, and the status service;
- *     null for the machine's own names
- * @param ipcName {@code --ipc-name}: that clients of the status service connect to
- * @param rrd {@code --rrd-dir} and {@code --rrdcached}: where files of round robin data bases are, and who keeps them; null with
- *     {@code --no-rrd}
+ * @param corosyncConf {@code --corosync-conf}: the local file
+ * @param nodeName {@code --node-name}; null for the host name
+ * @param nodeAddress {@code --node-ip}; null for the address that the name resolves to
+ * @param group {@code --group}: the group of all files; null for pmxcfs's default or, for an unprivileged user, that
+ *     user's group
+ * @param clientSockets {@code --client-sockets}: the directory with the sockets of corosync and of the status service;
+ *     null for the machine-wide socket names
+ * @param ipcName {@code --ipc-name}: the name to which clients of the status service connect
+ * @param rrd {@code --rrd-dir} and {@code --rrdcached}: the directory of the RRD files and the daemon that writes them;
+ *     null with {@code --no-rrd}
  */
 record PmxcfsOptions(
         boolean debug,
@@ -68,7 +71,7 @@ record PmxcfsOptions(
 
             """;
 
-    /** Wrong use. */
+    /** Thrown if the command line is invalid. */
     static final class UsageException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -89,7 +92,7 @@ record PmxcfsOptions(
 
     static final String DETACHED = "--detached";
 
-    /** Options without a value. */
+    /** The options that take no value. */
     static final Set<String> SWITCHES = Set.of(
             "--debug", "--foreground", "--local", "--help", DETACHED, "--majority-writes", "--no-mount", "--no-rrd");
 
@@ -209,7 +212,7 @@ record PmxcfsOptions(
                 case "--majority-writes" -> majorityWrites = true;
                 case "--no-mount" -> mount = null;
                 case "--no-rrd" -> noRrd = true;
-                default -> throw new IllegalStateException("what does " + option + " turn on?");
+                default -> throw new IllegalStateException("unhandled switch " + option);
             }
         }
 
@@ -221,7 +224,8 @@ record PmxcfsOptions(
             String value = value(word, equals);
             if (!value.matches("[0-9]{1,5}")) {
                 throw new UsageException(
-                        "option parsing failed: " + word + ": '" + value + "' is no number of seconds from 0 to 99999",
+                        "option parsing failed: " + word + ": '" + value
+                                + "' is not a number of seconds from 0 to 99999",
                         UNKNOWN_OPTION);
             }
             return Long.parseLong(value);

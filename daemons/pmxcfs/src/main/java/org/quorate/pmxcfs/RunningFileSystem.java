@@ -46,7 +46,10 @@ import org.quorate.pmxcfs.store.JournaledDatabase;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
-/** All that runs between start and end: data base, owner's thread, connection to the cluster engine, mount. */
+/**
+ * Holds the components of a running file system: the database, the owner thread, the connection to corosync and the
+ * mount.
+ */
 final class RunningFileSystem implements AutoCloseable {
     private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(2);
     private static final Duration CALL_PATIENCE = Duration.ofSeconds(10);
@@ -84,7 +87,7 @@ final class RunningFileSystem implements AutoCloseable {
         this.sync = new SyncThread(database::sync).start();
     }
 
-    /** Steps 8 to 14 of spec 60 §1.3. */
+    /** Performs steps 8 to 14 of spec 60 §1.3. */
     static RunningFileSystem start(PmxcfsOptions options, LocalNode node, Owner owner, StateFiles files, LogOutput log)
             throws StartFailure {
         int pid = (int) ProcessHandle.current().pid();
@@ -114,7 +117,7 @@ final class RunningFileSystem implements AutoCloseable {
         }
     }
 
-    /** Lets callers in. */
+    /** Starts serving callers. */
     private void serve(PmxcfsOptions options, LocalNode node, Owner owner, NodeStatus status, Path file)
             throws MountException {
         if (options.rrd() != null) {
@@ -137,11 +140,17 @@ final class RunningFileSystem implements AutoCloseable {
         try {
             tools = ControlServer.at(socket, thread, files, database, log);
         } catch (IOException e) {
-            log.log(Domain.MAIN, Level.WARNING, "tools cannot connect: " + socket + ": " + e.getMessage());
+            log.log(
+                    Domain.MAIN,
+                    Level.WARNING,
+                    "'quorate fs' will not work: cannot listen on " + socket + ": " + e.getMessage());
         }
     }
 
-    /** As with the cluster engine's services, a name that is taken is no reason not to run: the mount does without. */
+    /**
+     * Starts the status service. As with corosync's services, a name that is already taken is not fatal, because the
+     * mount works without it.
+     */
     private void serve(String name, @Nullable String sockets, int group) {
         try {
             statusServer = StatusServer.start(name, sockets, thread, group, log, failure::set);
@@ -154,7 +163,7 @@ final class RunningFileSystem implements AutoCloseable {
                                     e.errnoText(),
                                     name,
                                     e.errno() == Errno.EADDRINUSE
-                                            ? "does another cluster file system run here?"
+                                            ? "is another pmxcfs running on this machine?"
                                             : e.getMessage()));
         }
     }
@@ -171,7 +180,7 @@ final class RunningFileSystem implements AutoCloseable {
     private static Tree load(JournaledDatabase database, Path file, LogOutput log) throws StartFailure {
         try {
             Tree tree = database.loadTree(stamp());
-            // The rest is for what comes and goes, and for the collector to work in.
+            // The remaining third of the heap is for short-lived objects and for the garbage collector.
             tree.useAtMost(Runtime.getRuntime().maxMemory() / 3 * 2);
             return tree;
         } catch (DatabaseException e) {
@@ -180,7 +189,7 @@ final class RunningFileSystem implements AutoCloseable {
     }
 
     private static StartFailure unusable(Path file, DatabaseException reason, LogOutput log) {
-        log.log(Domain.DATABASE, Level.NOTICE, "the way out: " + reason.remedy());
+        log.log(Domain.DATABASE, Level.NOTICE, "to fix: " + reason.remedy());
         return new StartFailure("memdb_open failed - unable to open database '" + file + "'", reason);
     }
 
@@ -202,7 +211,7 @@ final class RunningFileSystem implements AutoCloseable {
         try {
             content = Files.readAllBytes(file);
         } catch (IOException none) {
-            // A machine without the file, or one that may not be read, is a node by itself.
+            // If the file is missing or unreadable, the node starts in local mode.
             log.log(Domain.MAIN, Level.DEBUG, file + " is not imported: " + none.getMessage());
             return;
         }
@@ -315,21 +324,21 @@ final class RunningFileSystem implements AutoCloseable {
         return configured && !local;
     }
 
-    /** How it is. */
+    /** The health of the file system. */
     enum State {
         RUNNING,
-        /** Somebody else has unmounted it. */
+        /** Another process has unmounted it. */
         UNMOUNTED,
-        /** By a bug of ours. */
+        /** It has failed because of an internal error. */
         BROKEN
     }
 
-    /** The thread that owns the tree. */
+    /** Returns an executor for the thread that owns the tree. */
     Executor owner() {
         return thread::execute;
     }
 
-    /** How it is now; says what is not as it should be. */
+    /** Returns the current state, and logs the reason if it is not RUNNING. */
     State state() {
         Throwable broken = failure.get();
         if (broken != null) {
@@ -344,7 +353,7 @@ final class RunningFileSystem implements AutoCloseable {
         return State.RUNNING;
     }
 
-    /** Ends everything in order; what has been acknowledged is in the data base. */
+    /** Shuts everything down cleanly. All acknowledged changes are in the database afterwards. */
     @Override
     public void close() {
         if (closed) {

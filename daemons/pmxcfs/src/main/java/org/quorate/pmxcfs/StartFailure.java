@@ -1,6 +1,6 @@
 package org.quorate.pmxcfs;
 
-/** The process cannot start; the message is the line to log. */
+/** Thrown if the process cannot start. The message is the line to log. */
 final class StartFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,10 @@ import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.Accounts;
 import org.quorate.posix.process.Session;
 
-/** A file system with what shows the machine that it runs: lock, pid file, restart flag (spec 60 §1.3). */
+/**
+ * A running file system together with the files that mark it as running: the lock, the pid file and the restart flag
+ * (spec 60 §1.3).
+ */
 final class StartedFileSystem implements AutoCloseable {
     private static final int UMASK = 027;
     private static final String DEFAULT_GROUP = "www-data";
@@ -59,7 +62,10 @@ final class StartedFileSystem implements AutoCloseable {
         return running;
     }
 
-    /** Of root's files the group is the original's; what others mount for themselves is theirs. */
+    /**
+     * Returns the owner of all files. For root the group defaults to that of pmxcfs; other users get their own user and
+     * group.
+     */
     private static Owner owner(PmxcfsOptions options) throws StartFailure {
         int user = Accounts.effectiveUser();
         if (options.group() == null && user != Owner.ROOT) {
@@ -77,7 +83,7 @@ final class StartedFileSystem implements AutoCloseable {
         return running.state();
     }
 
-    /** Ends it in order. */
+    /** Shuts the file system down cleanly. */
     @Override
     public void close() {
         files.setRestartFlag();
@@ -90,16 +96,19 @@ final class StartedFileSystem implements AutoCloseable {
         }
     }
 
-    /** Tells systemd, if that has started this process, that the file system is mounted, and from then on that it lives. */
+    /**
+     * Notifies systemd, if it started this process, that the file system is mounted, and feeds its watchdog from then
+     * on.
+     */
     void notifySystemd() throws StartFailure {
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
         try {
             systemd.ready();
         } catch (PosixException e) {
-            throw new StartFailure("systemd cannot be told of the start: " + e.getMessage(), e);
+            throw new StartFailure("cannot notify systemd of the start: " + e.getMessage(), e);
         }
         systemd.feedWatchdog(
                 running.owner(),
-                e -> log.log(Domain.MAIN, Level.WARNING, "systemd's watchdog was not fed: " + e.errnoText()));
+                e -> log.log(Domain.MAIN, Level.WARNING, "cannot notify systemd's watchdog: " + e.errnoText()));
     }
 }

@@ -15,7 +15,7 @@ import org.quorate.posix.file.DurableFile;
 import org.quorate.posix.file.ExclusiveLock;
 import org.quorate.posix.file.FileCalls;
 
-/** The process's directories, its lock, pid file and restart flag (spec 60 §1.2). */
+/** Manages the process's directories, lock, pid file and restart flag (spec 60 §1.2). */
 final class StateFiles {
     private static final int LOCK_TRIES = 10;
 
@@ -46,7 +46,7 @@ final class StateFiles {
                             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
                 }
             } catch (IOException e) {
-                throw new StartFailure("cannot make the directory " + directory + ": " + e.getMessage(), e);
+                throw new StartFailure("cannot create the directory " + directory + ": " + e.getMessage(), e);
             }
         }
         changeGroup(options.runDirectory());
@@ -62,7 +62,7 @@ final class StateFiles {
         }
     }
 
-    /** Keeps a second process from the same data base. */
+    /** Takes the lock that keeps a second process from using the same database. */
     ExclusiveLock lock() throws StartFailure, InterruptedException {
         Path file = options.stateDirectory().resolve(".pmxcfs.lockfile");
         ExclusiveLock lock;
@@ -99,7 +99,7 @@ final class StateFiles {
         remove(options.pidFile());
     }
 
-    /** Clients need not wait for a restart any more. */
+    /** Removes the restart flag, so that clients no longer wait for a restart. */
     void removeRestartFlag() {
         remove(restartFlag());
     }
@@ -112,7 +112,7 @@ final class StateFiles {
         }
     }
 
-    /** Clients that find it try again for a while. */
+    /** Creates the restart flag. Clients that find it keep retrying for a while. */
     void setRestartFlag() {
         Path flag = restartFlag();
         try {

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.pmxcfs.owner.ThreadEnd;
 
 /**
- * Has what was stored on the disk itself about once a second, so that the owner's thread need not wait for it. Never interrupted:
- * that would close the file it waits for.
+ * Syncs the write-ahead log to disk about once a second, so that the owner thread need not wait for it. The thread is
+ * never interrupted, because that would close the file that it is syncing.
  */
 final class SyncThread implements AutoCloseable {
     private final Runnable sync;
@@ -15,7 +15,7 @@ final class SyncThread implements AutoCloseable {
 
     SyncThread(Runnable sync) {
         this.sync = sync;
-        this.thread = Thread.ofPlatform().daemon().name("journal to disk").unstarted(this::run);
+        this.thread = Thread.ofPlatform().daemon().name("write-ahead log sync").unstarted(this::run);
     }
 
     SyncThread start() {
@@ -33,7 +33,7 @@ final class SyncThread implements AutoCloseable {
         }
     }
 
-    /** Waits until it has ended. */
+    /** Stops the thread and waits until it has ended. */
     @Override
     public void close() {
         stop.countDown();

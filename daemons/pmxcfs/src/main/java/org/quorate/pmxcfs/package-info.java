@@ -1,4 +1,7 @@
-/** The process: {@link org.quorate.pmxcfs.Pmxcfs} from the command line to its exit status (spec 60 §1). */
+/**
+ * Startup and shutdown of the daemon. {@link org.quorate.pmxcfs.Pmxcfs} leads from the command line to the exit status
+ * (spec 60 §1).
+ */
 @NullMarked
 package org.quorate.pmxcfs;
 

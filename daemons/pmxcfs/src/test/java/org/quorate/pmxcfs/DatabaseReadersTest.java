@@ -20,7 +20,7 @@ import org.quorate.pmxcfs.owner.WallClock;
 import org.quorate.pmxcfs.store.JournaledDatabase;
 import org.quorate.pmxcfs.store.TreeDatabase;
 
-/** A copy of the data base that another program makes has every change that was acknowledged before. */
+/** Checks that a copy of the database made by another program has every change that was acknowledged before. */
 class DatabaseReadersTest {
     private static final Stamp STAMP = new Stamp(0, 1_795_334_209, 0);
     private static final TreePath PATH = TreePath.of("f");
@@ -35,7 +35,7 @@ class DatabaseReadersTest {
                 JournaledDatabase.open(file, JournaledDatabase.Settings.DEFAULT, LogSink.NONE)) {
             Tree tree = database.loadTree(STAMP);
             NodeStatus status = new NodeStatus("n1", 0, 1, LogSink.NONE);
-            // its clock never ticks for the data base: only a reader makes it write
+            // The database gets no ticks here, so only a reader triggers a flush.
             try (FileSystemThread thread = new FileSystemThread(
                             tree, status, new LocalWriting(tree, WallClock.SYSTEM), WallClock.SYSTEM, failure -> {})
                     .start()) {

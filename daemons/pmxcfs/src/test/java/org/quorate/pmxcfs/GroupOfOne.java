@@ -50,7 +50,7 @@ public final class GroupOfOne implements Writing {
     @Override
     public void tick() {}
 
-    /** As if others had come or gone. */
+    /** Sets the quorum state, as if other nodes had joined or left. */
     public void setQuorate(boolean value) {
         quorate = value;
     }

@@ -22,10 +22,10 @@ import org.quorate.posix.file.ExclusiveLock;
 import org.quorate.posix.process.Accounts;
 import org.quorate.posix.process.Session;
 
-/** A file system in a process that goes on without it. */
+/** Tests a file system inside a process that continues if the file system fails. */
 class HostedFileSystemTest {
     private static final String WITHOUT =
-            "[main] crit: the ring goes on without the cluster file system; restart the daemon to have it again\n";
+            "[main] crit: corosync continues without the cluster file system; restart the daemon to start it again\n";
 
     @TempDir
     private Path directory;
@@ -42,7 +42,7 @@ class HostedFileSystemTest {
         umask = Session.umask(022);
     }
 
-    /** It is the whole process's. */
+    /** The umask applies to the whole process. */
     @AfterEach
     void restoreTheUmask() {
         int _ = Session.umask(umask);
@@ -82,7 +82,7 @@ class HostedFileSystemTest {
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> !earlierThreads.contains(thread))
                 .extracting(Thread::getName)
-                .doesNotContain("file system", "journal to disk");
+                .doesNotContain("file system", "write-ahead log sync");
     }
 
     @Test
@@ -133,7 +133,7 @@ class HostedFileSystemTest {
     void whatIsForAProcessOfItsOwnIsRefused() {
         assertThatThrownBy(() -> hosted("--foreground"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("--foreground, --detached and --help are for a process of its own");
+                .hasMessage("--foreground, --detached and --help apply only to a separate pmxcfs process");
         assertThatThrownBy(() -> hosted("--nonsense"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("option parsing failed: Unknown option --nonsense");

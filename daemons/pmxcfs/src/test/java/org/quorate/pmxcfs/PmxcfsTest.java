@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.pmxcfs.fuse.Mount;
 
-/** The process, in local mode: its command line, log lines, files and exit codes (spec 60 §1). */
+/** Tests the process in local mode: its command line, log lines, files and exit codes (spec 60 §1). */
 class PmxcfsTest {
     @TempDir
     private Path directory;
@@ -40,7 +40,7 @@ class PmxcfsTest {
                 [main] crit: option parsing failed: Unknown option --bad
                 [main] crit: option parsing failed: Unknown option -z
                 [main] crit: option parsing failed: Missing argument for --mount
-                [main] crit: option parsing failed: --database-lag: 'soon' is no number of seconds from 0 to 99999
+                [main] crit: option parsing failed: --database-lag: 'soon' is not a number of seconds from 0 to 99999
                 [main] crit: too many arguments
                 """);
         assertThat(run("-h")).isZero();
@@ -94,7 +94,7 @@ class PmxcfsTest {
                 .start();
     }
 
-    /** What it tells who waits for it, up to the moment when that one may go on. */
+    /** Returns what the process reports to its waiting parent before it detaches. */
     private static String answerOf(Process started) throws IOException {
         return new String(started.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
     }
@@ -122,14 +122,14 @@ class PmxcfsTest {
 
         assertThat(answerOf(start("--detached"))).as(log()).isEqualTo(Pmxcfs.READY);
         assertThat(file).hasContent("acknowledged");
-        assertThat(log()).contains("[main] notice: took away what a process that was killed left mounted");
+        assertThat(log()).contains("[main] notice: removed the stale mount of a killed process");
         ProcessHandle next = daemon();
         next.destroy();
         next.onExit().get(20, TimeUnit.SECONDS);
         assertThat(file).doesNotExist();
         assertThat(directory.resolve("pid")).doesNotExist();
         assertThat(directory.resolve("run/cfs-restart-flag")).isEmptyFile();
-        // the log beside the data base has been written into it; the journal stays as history
+        // SQLite's log has been checkpointed into the database. The write-ahead log stays for its file versions.
         try (var files = Files.list(directory.resolve("state"))) {
             assertThat(files.map(each -> each.getFileName().toString()))
                     .containsExactlyInAnyOrder(".pmxcfs.lockfile", "config.db", "changes");
@@ -146,13 +146,13 @@ class PmxcfsTest {
     @Test
     void aDamagedDataBaseIsRefused() throws Exception {
         Files.createDirectories(directory.resolve("state"));
-        Files.writeString(directory.resolve("state/config.db"), "no data base at all, but some text".repeat(100));
+        Files.writeString(directory.resolve("state/config.db"), "no database at all, but some text".repeat(100));
         Process process = start("-f", "--no-mount");
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(process.exitValue()).isEqualTo(255);
         assertThat(log())
                 .contains("[database] crit: unable to set WAL mode: ")
-                .contains("[database] notice: the way out: ")
+                .contains("[database] notice: to fix: ")
                 .contains("[main] crit: memdb_open failed - unable to open database '"
                         + directory.resolve("state/config.db") + "'\n")
                 .endsWith("[main] notice: exit proxmox configuration filesystem (-1)\n");

@@ -16,7 +16,7 @@ import org.quorate.pmxcfs.fuse.Mount;
 import org.quorate.posix.file.FileCalls;
 import org.quorate.posix.process.Accounts;
 
-/** A user without privileges mounts for himself, by fusermount3. */
+/** Tests that an unprivileged user can mount through fusermount3. */
 class RootlessTest {
     private static final int NOBODY = 65534;
     private static final int SKIPPED = 77;
@@ -105,7 +105,7 @@ class RootlessTest {
                 """.formatted(
                         owner, root ? "ls: cannot access '" + at("mnt") + "': Permission denied\n" : ""));
         assertThat(log)
-                .contains("took away what a process that was killed left mounted at " + directory)
+                .contains("removed the stale mount of a killed process at " + directory)
                 .doesNotContain("Failed to change group", "cannot remove")
                 .endsWith("[main] notice: exit proxmox configuration filesystem (0)\n");
     }

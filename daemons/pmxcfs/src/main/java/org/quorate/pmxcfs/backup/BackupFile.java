@@ -8,23 +8,24 @@ import org.quorate.pmxcfs.control.TreeReport;
 import org.quorate.pmxcfs.control.TreeSnapshot;
 import org.quorate.pmxcfs.store.DatabaseCopy;
 
-/** Writes a tree into a data base of its own, which either program opens. */
+/** Writes a tree into a separate database that both pmxcfs and Quorate can open. */
 public final class BackupFile {
     private BackupFile() {}
 
     /**
-     * Replaces a file, when the new one is on the disk as a whole and has been read again; it is readable for its owner alone.
+     * Writes the backup. The file is replaced only after the new one is completely on disk and has been read back. Only
+     * its owner can read it.
      *
-     * @return what was read again
-     * @throws IOException if it cannot be written, or is another tree than it should be
+     * @return the report of the tree that was read back
+     * @throws IOException if the file cannot be written, or holds a different tree when read back
      */
     public static TreeReport write(TreeSnapshot tree, Path file) throws IOException {
         Path target = file.toAbsolutePath();
         if (Files.exists(target) && !Files.isRegularFile(target)) {
-            throw new IOException(file + " is no file");
+            throw new IOException(file + " is not a regular file");
         }
         if (Files.exists(StateDirectory.of(target).lockFile()) && target.endsWith(StateDirectory.DATABASE)) {
-            throw new IOException(file + " is the data base of a pmxcfs: choose another name");
+            throw new IOException(file + " is pmxcfs's own database: choose another name");
         }
         DatabaseCopy.write(tree.entries(), Checksum.ofHex(tree.report().checksum()), target);
         return tree.report();

@@ -6,19 +6,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.quorate.posix.file.DurableFile;
 
-/** The calls by which one data base takes another's place: each is one that may fail, or be the last before a sudden end. */
+/**
+ * The file system calls with which one database replaces another. Each of them may fail, or be the last before a crash.
+ */
 class NameChanges {
-    /** Gives a file a second name. */
+    /** Creates a hard link to a file. */
     void link(Path name, Path file) throws IOException {
         Files.createLink(name, file);
     }
 
-    /** To a name that is free. */
+    /** Renames a file to a name that is not in use. */
     void move(Path from, Path to) throws IOException {
         Files.move(from, to);
     }
 
-    /** At once. */
+    /** Replaces a file atomically. */
     void replace(Path fresh, Path present) throws IOException {
         Files.move(fresh, present, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
@@ -27,7 +29,7 @@ class NameChanges {
         Files.delete(file);
     }
 
-    /** Has the names of a directory on the disk. */
+    /** Syncs a directory to disk. */
     void sync(Path directory) throws IOException {
         DurableFile.syncDirectory(directory);
     }

@@ -16,25 +16,25 @@ import org.quorate.pmxcfs.control.TreeSnapshot;
 import org.quorate.posix.file.ExclusiveLock;
 
 /**
- * Puts a backup in the place of a data base.
+ * Replaces a database with a backup.
  *
- * @param database that is replaced
- * @param newerThan version that the restored tree's is to be above; null leaves it as it is in the backup
+ * @param database the database to replace
+ * @param newerThan the version that the restored tree must exceed; null keeps the backup's version
  */
 public record Restoration(Path database, @Nullable Long newerThan) {
     private static final DateTimeFormatter MARK = DateTimeFormatter.ofPattern("'.before-restore-'yyyyMMdd-HHmmss");
 
-    /** The tree of the process that runs on the data base. */
+    /** Connects to the process that is using the database. */
     public interface Running {
-        /** Null if it does not answer. */
+        /** Returns that process's tree, or null if the process does not respond. */
         @Nullable
         TreeView connect() throws IOException, RefusedException;
     }
 
     /**
-     * Says what a restore would change.
+     * Describes what a restore would change.
      *
-     * @throws RefusedException if the backup is damaged: why, and the way out
+     * @throws RefusedException if the backup is damaged; the message gives the reason and the fix
      */
     public List<String> dryRun(Path backup, Running running) throws IOException, RefusedException {
         try (TreeView then = StoredTree.readBackup(backup)) {
@@ -50,7 +50,7 @@ public record Restoration(Path database, @Nullable Long newerThan) {
                 }
                 List<String> lines = new ArrayList<>(TreeDifferences.between(now, then));
                 lines.add(summary(now.report(), then.report()));
-                lines.add("A pmxcfs runs on " + database + ": stop it before the restore.");
+                lines.add("pmxcfs is using " + database + ": stop it before the restore.");
                 return lines;
             }
         }
@@ -65,28 +65,30 @@ public record Restoration(Path database, @Nullable Long newerThan) {
             lines.add(summary(now.report(), then.report()));
             return lines;
         } catch (RefusedException damaged) {
-            return List.of("The present one cannot be compared: " + damaged.getMessage(), summary(null, then.report()));
+            return List.of(
+                    "Cannot compare with the current database: " + damaged.getMessage(), summary(null, then.report()));
         }
     }
 
     private static String summary(@Nullable TreeReport now, TreeReport then) {
-        return "version %s, %d entries, %d bytes would take the place of %s"
+        return "version %s, %d entries, %d bytes would replace %s"
                 .formatted(
                         Long.toUnsignedString(then.version()),
                         then.entries(),
                         then.bytes(),
                         now == null
-                                ? "what is there"
+                                ? "the current database"
                                 : "version %s, %d entries, %d bytes"
                                         .formatted(Long.toUnsignedString(now.version()), now.entries(), now.bytes()));
     }
 
     /**
-     * Restores.
+     * Restores the backup.
      *
-     * @param now names what is put aside
-     * @return what was done, and what is to be known
-     * @throws RefusedException if a process runs on the data base, or the backup is damaged: why, and the way out
+     * @param now the time used to name the saved files
+     * @return lines that describe what was done and what the operator should know
+     * @throws RefusedException if a process is using the database, or the backup is damaged; the message gives the
+     *     reason and the fix
      */
     public List<String> run(Path backup, LocalDateTime now) throws IOException, RefusedException {
         return run(backup, now, new NameChanges());
@@ -110,7 +112,7 @@ public record Restoration(Path database, @Nullable Long newerThan) {
                             report.bytes(),
                             report.checksum()));
             if (replaced) {
-                lines.add("what was there is kept: " + kept);
+                lines.add("the previous database is saved as " + kept);
             }
             if (tree.entries().stream().anyMatch(Restoration::isCorosyncConf)) {
                 lines.addAll(inACluster(report));
@@ -127,8 +129,8 @@ public record Restoration(Path database, @Nullable Long newerThan) {
                 throw e;
             }
             throw new IOException(
-                    "the restore is not finished: " + e.getMessage()
-                            + "\nRestore again when that is mended; until then pmxcfs does not start.",
+                    "the restore is incomplete: " + e.getMessage()
+                            + "\nFix that and run the restore again; until then pmxcfs will not start.",
                     e);
         }
     }
@@ -143,15 +145,15 @@ public record Restoration(Path database, @Nullable Long newerThan) {
         String version = Long.toUnsignedString(report.version());
         return newerThan == null
                 ? List.of(
-                        "This node is one of a cluster. If a node that runs has a tree of a version above " + version
-                                + ", this node takes that one when it joins,",
-                        "and what was restored is gone. So stop pmxcfs on all nodes and restore on each, or use"
+                        "This node is in a cluster. If a running node has a database version above " + version
+                                + ", this node copies that database when it joins,",
+                        "and the restored files are lost. To prevent that, stop pmxcfs on all nodes and restore on each, or use"
                                 + " --newer-than (see 'quorate fs restore --help').")
-                : List.of("This node is one of a cluster. Nodes whose trees have versions below " + version
-                        + " take this tree when it joins; start it to let them.");
+                : List.of("This node is in a cluster. Nodes with a database version below " + version
+                        + " copy the restored files when this node joins. Start pmxcfs here to make that happen.");
     }
 
-    /** The tree as it is to be stored. */
+    /** Returns the tree to store, with its version raised if that was requested. */
     private TreeSnapshot raised(StoredTree backup, LocalDateTime now) throws RefusedException {
         if (newerThan == null) {
             return backup.snapshot();

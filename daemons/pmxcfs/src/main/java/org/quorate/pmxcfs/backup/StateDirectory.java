@@ -17,9 +17,9 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.file.ExclusiveLock;
 
 /**
- * Where a pmxcfs, the original's or ours, keeps its tree.
+ * The directory in which pmxcfs or Quorate keeps its database.
  *
- * @param database the data base there
+ * @param database the database in that directory
  */
 record StateDirectory(Path database) {
     static final String DATABASE = "config.db";
@@ -32,7 +32,7 @@ record StateDirectory(Path database) {
         return database.resolveSibling(".pmxcfs.lockfile");
     }
 
-    /** Keeps every pmxcfs from starting; null if one runs. */
+    /** Takes the lock that keeps any pmxcfs from starting. Returns null if one is running. */
     @Nullable
     ExclusiveLock lock() throws RefusedException {
         ExclusiveLock lock;
@@ -40,7 +40,8 @@ record StateDirectory(Path database) {
             lock = ExclusiveLock.open(lockFile());
         } catch (PosixException e) {
             throw new RefusedException(
-                    e.errno(), lockFile() + " cannot be opened: " + e.errnoText() + ": is it pmxcfs's directory?");
+                    e.errno(),
+                    lockFile() + " cannot be opened: " + e.errnoText() + "; is this pmxcfs's state directory?");
         }
         int error = lock.tryLock();
         if (error != 0) {
@@ -50,23 +51,26 @@ record StateDirectory(Path database) {
         return lock;
     }
 
-    /** Whether there is anything to be put aside. */
+    /** Returns whether there is a database to save before a restore. */
     boolean hasDatabase() {
         return Files.exists(database);
     }
 
-    /** Where the new data base is until {@link #replace}; as long as it is there, no pmxcfs of ours starts. */
+    /**
+     * Returns the path of the new database until {@link #replace}. While that file exists, Quorate's pmxcfs refuses to
+     * start.
+     */
     Path fresh() {
         return InterruptedRestore.fileOf(database);
     }
 
     /**
-     * Puts the new data base in the place of the present one, which is kept. Only with the lock. What belongs to the present data base
-     * goes first: beside another it would be taken for that one's. Whoever is interrupted in between leaves {@link #fresh} there, and
-     * does all once more.
+     * Replaces the current database with the new one, and keeps the old one. The caller must hold the lock. The old
+     * database's auxiliary files are moved first, because next to the new database they would be mistaken for its own.
+     * An interruption leaves {@link #fresh} in place, and the whole restore can then be repeated.
      *
-     * @param wanted mark of the names under which the present one is kept; a number is added if they are taken
-     * @return the name of the present one from now on
+     * @param wanted the suffix for the names of the saved files; a number is added if those names are taken
+     * @return the new name of the old database
      */
     Path replace(String wanted, NameChanges names) throws IOException {
         String mark = mark(wanted);
@@ -80,14 +84,17 @@ record StateDirectory(Path database) {
                 names.move(parts.get(i), parts(mark).get(i));
             }
         }
-        // What was moved away must not come back after the mark of the interrupted restore has gone.
+        // The moved files must not reappear after the marker of the interrupted restore is gone.
         names.sync(directory());
         names.replace(fresh(), database);
         names.sync(directory());
         return kept;
     }
 
-    /** Where nothing was moved away yet, not by an earlier attempt either, the present one goes on. */
+    /**
+     * Links the current database to its saved name. If that fails and no attempt has moved anything yet, the database
+     * stays in use.
+     */
     private void link(Path kept, NameChanges names) throws IOException {
         boolean isWhole = marksOfPresent().isEmpty();
         try {
@@ -96,11 +103,11 @@ record StateDirectory(Path database) {
             if (isWhole) {
                 names.delete(fresh());
             }
-            throw new IOException("what is there cannot be kept under another name: " + e.getMessage(), e);
+            throw new IOException("cannot save the current database under another name: " + e.getMessage(), e);
         }
     }
 
-    /** That of an interrupted restore, to keep together what belongs together; else one that nothing has. */
+    /** Returns the suffix of an interrupted restore, so that related files stay together, or else an unused suffix. */
     private String mark(String wanted) throws IOException {
         for (String earlier : marksOfPresent()) {
             if (hasRoom(earlier)) {
@@ -114,7 +121,7 @@ record StateDirectory(Path database) {
         return mark;
     }
 
-    /** Marks with which the present data base is kept already, by a second name. */
+    /** Returns the suffixes under which the current database is already saved as a hard link. */
     private List<String> marksOfPresent() throws IOException {
         List<String> marks = new ArrayList<>();
         if (hasDatabase()) {
@@ -144,7 +151,7 @@ record StateDirectory(Path database) {
         return Path.of(database + mark);
     }
 
-    /** What belongs to a data base of this mark: SQLite's logs, and the changes that it may lack. */
+    /** Returns the auxiliary files of the database with this suffix: SQLite's logs and Quorate's write-ahead log. */
     private List<Path> parts(String mark) {
         Path kept = kept(mark);
         return List.of(
@@ -159,11 +166,11 @@ record StateDirectory(Path database) {
         return parent == null ? database : parent;
     }
 
-    /** Why nothing may be done while a process has the lock. */
+    /** Returns the error to throw while another process holds the lock. */
     RefusedException isInUse() {
         return new RefusedException(
                 Errno.EBUSY.number(),
-                "a pmxcfs runs on " + database + " (it holds " + lockFile()
-                        + "): stop it first, for example by 'systemctl stop pve-cluster'");
+                "pmxcfs is using " + database + " (it holds " + lockFile()
+                        + "): stop it first, for example with 'systemctl stop pve-cluster'");
     }
 }

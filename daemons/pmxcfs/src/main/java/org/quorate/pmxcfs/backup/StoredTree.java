@@ -33,11 +33,11 @@ import org.quorate.pmxcfs.store.DatabaseException;
 import org.quorate.pmxcfs.store.InterruptedRestore;
 import org.quorate.pmxcfs.store.JournaledDatabase;
 
-/** The tree in a data base, which is copied first: opening one writes. */
+/** The tree in a database file. The file is copied first, because opening a database writes to it. */
 public final class StoredTree implements TreeView {
     private static final String VERSION_ROW = "__version__";
 
-    /** The file, and what a process that was killed may have left beside it. */
+    /** The suffixes of the database file and of the files that a killed process may have left next to it. */
     private static final List<String> SUFFIXES = List.of("", "-wal", "-journal");
 
     private final Tree tree;
@@ -49,27 +49,27 @@ public final class StoredTree implements TreeView {
     }
 
     /**
-     * Reads a data base with the checks of a start.
+     * Reads a database with the same checks as at startup.
      *
-     * @throws RefusedException if it is damaged: why, and the way out
+     * @throws RefusedException if it is damaged; the message gives the reason and the fix
      */
     static StoredTree read(Path database) throws IOException, RefusedException {
         return read(database, null);
     }
 
-    /** The same of a backup, of which there are others. */
+    /** Reads a backup. If it is damaged, the suggested fix is to use another one. */
     static StoredTree readBackup(Path backup) throws IOException, RefusedException {
-        return read(backup, "take another backup. Nothing was changed.");
+        return read(backup, "use a different backup. Nothing was changed.");
     }
 
-    /** The same of a tree that was kept at a merge. */
+    /** Reads a tree that was saved when it lost a merge. */
     public static StoredTree readKept(Path kept) throws IOException, RefusedException {
         return read(kept, "another node of the losing side may have a copy. --discard deletes this one.");
     }
 
     private static StoredTree read(Path database, @Nullable String wayOut) throws IOException, RefusedException {
         if (!Files.isReadable(database)) {
-            throw new IOException(database + " is not there or may not be read");
+            throw new IOException(database + " does not exist or is not readable");
         }
         refuseHalfRestored(database);
         Path directory = Files.createTempDirectory(
@@ -83,15 +83,15 @@ public final class StoredTree implements TreeView {
                     JournaledDatabase.open(copy, settings, (domain, level, text) -> lines.add(text))) {
                 if (opened.isEmpty()) {
                     throw new RefusedException(
-                            Errno.ENOENT.number(), database + " holds no tree: nothing was ever stored in it");
+                            Errno.ENOENT.number(), database + " is empty: nothing was ever stored in it");
                 }
                 Tree tree = opened.loadTree(new Stamp(0, 0, 0));
                 return new StoredTree(tree, ChangeHistory.read(copy));
             }
         } catch (DatabaseException e) {
-            // What is about the memory or the disk of this command says nothing about the file.
+            // An error caused by this command's own memory or disk says nothing about the file.
             String reason = database + (e.isDamage() ? " is damaged: " : " cannot be read: ") + e.getMessage()
-                    + "\nThe way out: " + (wayOut == null || !e.isDamage() ? e.remedy() : wayOut)
+                    + "\nTo fix: " + (wayOut == null || !e.isDamage() ? e.remedy() : wayOut)
                     + (lines.size() > 2 ? "\n" + String.join("\n", lines) : "");
             Path real = database.toAbsolutePath().getParent();
             throw new RefusedException(
@@ -107,7 +107,7 @@ public final class StoredTree implements TreeView {
         try {
             InterruptedRestore.check(database);
         } catch (DatabaseException e) {
-            throw new RefusedException(Errno.EIO.number(), e.getMessage() + "\nThe way out: " + e.remedy());
+            throw new RefusedException(Errno.EIO.number(), e.getMessage() + "\nTo fix: " + e.remedy());
         }
     }
 
@@ -138,10 +138,10 @@ public final class StoredTree implements TreeView {
     }
 
     /**
-     * The same tree in a version above another's, and above its own.
+     * Returns the same tree with a version above both the given version and its own.
      *
      * @param version unsigned
-     * @param mtime of the root, seconds since 1970
+     * @param mtime the root's mtime, in seconds since 1970
      */
     StoredTree withVersionAbove(long version, int mtime) throws RefusedException {
         long own = tree.root().version();
@@ -169,7 +169,7 @@ public final class StoredTree implements TreeView {
     private Entry entry(String path) throws RefusedException {
         Entry found = tree.find(TreePath.of(path));
         if (found == null) {
-            throw new RefusedException(Errno.ENOENT.number(), "'" + path + "': not there");
+            throw new RefusedException(Errno.ENOENT.number(), "'" + path + "': no such file or directory");
         }
         return found;
     }
@@ -188,7 +188,7 @@ public final class StoredTree implements TreeView {
     public byte[] read(String path) throws RefusedException {
         Entry found = entry(path);
         if (found.isDirectory()) {
-            throw new RefusedException(Errno.EISDIR.number(), "'" + path + "': a directory");
+            throw new RefusedException(Errno.EISDIR.number(), "'" + path + "': is a directory");
         }
         return found.content();
     }
@@ -230,6 +230,6 @@ public final class StoredTree implements TreeView {
 
     @Override
     public void close() {
-        // The copy is gone already.
+        // The copy has already been deleted.
     }
 }

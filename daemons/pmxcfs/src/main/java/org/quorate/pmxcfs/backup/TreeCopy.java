@@ -25,14 +25,14 @@ import org.quorate.pmxcfs.control.TreeSnapshot;
 public final class TreeCopy {
     private TreeCopy() {}
 
-    /** Copies all, as it is at one moment, to a new directory; how many files that were. */
+    /** Copies a snapshot of the whole tree to a new directory, and returns the number of files. */
     public static int export(TreeView view, Path directory) throws IOException, RefusedException {
         TreeSnapshot tree = view.snapshot();
         try {
             Files.createDirectory(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (FileAlreadyExistsException e) {
-            throw new IOException(directory + " is there already: choose another name", e);
+            throw new IOException(directory + " already exists: choose another name", e);
         }
         Map<Long, List<Entry>> byParent = tree.entries().stream()
                 .filter(entry -> entry.inode() != Entry.ROOT_INODE)
@@ -56,11 +56,11 @@ public final class TreeCopy {
         return files;
     }
 
-    /** Copies a directory's files into the tree; the paths that were written or would be. */
+    /** Copies a directory's files into the tree, and returns the paths that were written, or would be in a dry run. */
     public static List<String> read(FileSystemClient client, Path directory, boolean dryRun)
             throws IOException, RefusedException {
         if (!Files.isDirectory(directory)) {
-            throw new IOException(directory + " is no directory");
+            throw new IOException(directory + " is not a directory");
         }
         Map<String, Listing.Line> present = new HashMap<>();
         client.tree("").forEach(line -> present.put(line.path(), line));

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.RefusedException;
 
-/** What becomes of one tree's files and directories when another takes its place; times and versions do not count. */
+/** Lists how files and directories change when one tree replaces another. Times and versions are ignored. */
 public final class TreeDifferences {
     private TreeDifferences() {}
 
-    /** A line each, by path. */
+    /** Returns one line per difference, ordered by path. */
     public static List<String> between(TreeView now, TreeView then) throws IOException, RefusedException {
         Map<String, Listing.Line> before = byPath(now);
         Map<String, Listing.Line> after = byPath(then);
@@ -26,11 +26,11 @@ public final class TreeDifferences {
             Listing.@Nullable Line old = before.get(path);
             Listing.@Nullable Line fresh = after.get(path);
             if (old == null && fresh != null) {
-                lines.add("comes    " + shown(fresh));
+                lines.add("added    " + shown(fresh));
             } else if (fresh == null && old != null) {
-                lines.add("goes     " + shown(old));
+                lines.add("removed  " + shown(old));
             } else if (old != null && fresh != null && differ(now, old, then, fresh)) {
-                lines.add("changes  " + shown(old) + " to " + size(fresh));
+                lines.add("changed  " + shown(old) + " to " + size(fresh));
             }
         }
         return lines;

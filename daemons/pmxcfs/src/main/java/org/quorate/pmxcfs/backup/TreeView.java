@@ -10,50 +10,50 @@ import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeReport;
 import org.quorate.pmxcfs.control.TreeSnapshot;
 
-/** A tree to be read: of a running file system, or in a data base. */
+/** Read access to the tree of a running file system or of a database file. */
 public interface TreeView extends AutoCloseable {
-    /** What is in a directory; of a file, the file itself. */
+    /** Lists the entries of a directory; for a file, the file itself. */
     List<Listing.Line> list(String path) throws IOException, RefusedException;
 
-    /** All below a directory, each directory before what is in it. */
+    /** Lists everything below a directory, each directory before its entries. */
     List<Listing.Line> tree(String path) throws IOException, RefusedException;
 
-    /** A file's content. */
+    /** Returns a file's content. */
     byte[] read(String path) throws IOException, RefusedException;
 
-    /** Versions of a path, oldest first, as far as they are kept. */
+    /** Returns the retained versions of a path, oldest first. */
     List<PathHistory.Version> history(String path) throws IOException, RefusedException;
 
     /**
-     * A file's content at a version of the tree.
+     * Returns a file's content at a version of the tree.
      *
      * @param version unsigned
-     * @throws RefusedException if there was none, or it is not kept: which of these
+     * @throws RefusedException if the file did not exist or its content is no longer kept; the message says which
      */
     byte[] content(String path, long version) throws IOException, RefusedException;
 
-    /** The tree in numbers. */
+    /** Returns the tree's version, size and checksum. */
     TreeReport report() throws IOException, RefusedException;
 
-    /** Everything at one moment. */
+    /** Returns a consistent snapshot of the whole tree. */
     TreeSnapshot snapshot() throws IOException, RefusedException;
 
-    /** Whether it is that of a running file system. */
+    /** Returns whether this is the tree of a running file system. */
     boolean isRunning();
 
     @Override
     void close() throws IOException;
 
     /**
-     * That of a data base, after the checks of a start.
+     * Returns the tree of a database file, after the same checks as at startup.
      *
-     * @throws RefusedException if it is damaged: why, and the way out
+     * @throws RefusedException if it is damaged; the message gives the reason and the fix
      */
     static TreeView stored(Path database) throws IOException, RefusedException {
         return StoredTree.read(database);
     }
 
-    /** A running file system's. */
+    /** Returns the tree of a running file system. */
     static TreeView of(FileSystemClient client) {
         return new TreeView() {
             @Override

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/** One text of {@code corosync.conf}, told from others by its version and a checksum. */
+/** One revision of {@code corosync.conf}, identified by its version and a checksum. */
 final class Candidate {
     private static final Pattern VERSION = Pattern.compile("config_version\\s*:\\s*(\\d+)");
 
@@ -15,7 +15,7 @@ final class Candidate {
     private final long version;
     private final int checksum;
 
-    /** One with this text, which is not copied. */
+    /** Creates a revision with this text, which is not copied. */
     Candidate(byte[] content) {
         this.content = content;
         this.version = version(content);
@@ -28,12 +28,12 @@ final class Candidate {
         return content;
     }
 
-    /** Unsigned; 0 if the text has none (spec 60 §8.3). */
+    /** Returns the unsigned {@code config_version}, or 0 if the text has none (spec 60 §8.3). */
     long version() {
         return version;
     }
 
-    /** As it is shown. */
+    /** Returns the version as text for messages. */
     String versionText() {
         return Long.toUnsignedString(version);
     }

@@ -22,28 +22,28 @@ import org.quorate.config.reading.ReloadResult;
 import org.quorate.host.DryRunMachine;
 
 /**
- * Judges a {@code corosync.conf} before the machine gets it, by the cluster engine's own reading. What the file in use is
- * guilty of, too, is no reason against a new one: an engine runs with it, so it is the judge who is wrong, or the machine that is at
- * fault.
+ * Validates a {@code corosync.conf} with corosync's own parser before it is installed locally. An error that the file
+ * in use also has does not count against a new file: corosync runs with that file, so the fault lies with the check or
+ * with the machine.
  */
 final class ConfigurationCheck {
     private static final int LEAST_GRACE_SECONDS = 20;
 
-    /** A ring of the most nodes with the usual timeouts needs less. */
+    /** The longest grace period. Even a ring of the maximum size needs less with the usual timeouts. */
     private static final int MOST_GRACE_SECONDS = 600;
 
-    /** Where the timeouts are not known. */
+    /** The grace period when the timeouts are unknown. */
     private static final int USUAL_GRACE_SECONDS = 60;
 
-    /** So often a ring may fail to form before it is given up. */
+    /** The number of times that a ring may fail to form within the grace period. */
     private static final int ATTEMPTS = 3;
 
     /**
-     * What is to be said of a text.
+     * The result of checking a text.
      *
-     * @param refusal why it is not to be taken; null if it may be
-     * @param remarks what is noteworthy
-     * @param graceSeconds far more than a ring needs to form anew, with it or with the one before
+     * @param refusal the reason to reject it; null if it is acceptable
+     * @param remarks warnings for the log
+     * @param graceSeconds a time that is far longer than a ring needs to form again, with this text or the previous one
      */
     record Judgement(@Nullable String refusal, List<String> remarks, int graceSeconds) {
         Judgement {
@@ -51,7 +51,7 @@ final class ConfigurationCheck {
         }
     }
 
-    /** A reading with this machine in its place, or, if the machine is not in the text, in that of a node that is. */
+    /** The result of parsing a text as this node or, if this node is not listed in it, as a node that is. */
     private record Reading(
             ConfigurationResult result, @Nullable String notListed) {
         @Nullable
@@ -64,10 +64,10 @@ final class ConfigurationCheck {
     private final String nodeName;
 
     /**
-     * One of this machine.
+     * Creates the check for this machine.
      *
-     * @param file the machine's, as which a text is read
-     * @param nodeName by which the engine is to find its place
+     * @param file the local file, whose path is assumed for each text
+     * @param nodeName the name by which corosync finds this node in the node list
      */
     ConfigurationCheck(Path file, String nodeName) {
         this.path = file.toString();
@@ -75,9 +75,9 @@ final class ConfigurationCheck {
     }
 
     /**
-     * Judges a text. May wait for the name service, if nodes are given by name.
+     * Checks a text. The call may block on name resolution if nodes are given by name.
      *
-     * @param present what the machine has; empty if nothing
+     * @param present the current local file; empty if there is none
      */
     Judgement judge(Candidate candidate, Candidate present) {
         Reading reading = read(candidate.content());
@@ -85,23 +85,29 @@ final class ConfigurationCheck {
         List<String> remarks = new ArrayList<>();
         String refusal = reading.refusal();
         if (refusal != null && (present.isEmpty() || refusal.equals(before.refusal()))) {
-            remarks.add("taken nevertheless, "
-                    + (present.isEmpty() ? "as there is no other" : "as that is so of the present one, too") + ": "
+            remarks.add("accepted despite an error, "
+                    + (present.isEmpty()
+                            ? "because there is no local file"
+                            : "because the current file has the same error")
+                    + ": "
                     + refusal);
             refusal = null;
         }
         if (reading.notListed() != null && before.notListed() == null && !present.isEmpty()) {
-            remarks.add("this node is in it no more, and its cluster engine will not start with it ("
+            remarks.add("this node is no longer listed in it, so corosync will not start with it here ("
                     + reading.notListed() + ")");
         }
         String notLive = notLive(candidate, reading, before);
         if (notLive != null) {
-            remarks.add("the cluster engine needs a restart for it (" + notLive + ")");
+            remarks.add("corosync must be restarted to apply it (" + notLive + ")");
         }
         return new Judgement(refusal, remarks, graceSeconds(reading, before));
     }
 
-    /** Whether quorum is counted alike by both: the same nodes with the same votes, and the same section {@code quorum}. */
+    /**
+     * Returns whether both texts count quorum alike: they have the same nodes with the same votes, and the same
+     * {@code quorum} section.
+     */
     boolean countVotesAlike(Candidate one, Candidate other) {
         Optional<SortedMap<String, String>> votes = votes(one);
         return votes.isPresent() && votes.equals(votes(other));
@@ -141,7 +147,7 @@ final class ConfigurationCheck {
         return new DryRunMachine(path, content, name);
     }
 
-    /** By which the first node of the text would find itself. */
+    /** Returns the name by which the first node in the text would find itself. */
     private Optional<String> listedName(byte[] content) {
         try {
             Cmap map = ConfigurationFiles.load(path, as(nodeName, content));
@@ -154,7 +160,7 @@ final class ConfigurationCheck {
         }
     }
 
-    /** Why a running engine would not take it, though one that starts would. */
+    /** Returns why a running corosync would reject the text although a restarted one would accept it, or null. */
     private @Nullable String notLive(Candidate candidate, Reading reading, Reading before) {
         if (reading.notListed() == null
                 && before.notListed() == null
@@ -175,7 +181,7 @@ final class ConfigurationCheck {
                 : Math.clamp(ATTEMPTS * millis / 1000, LEAST_GRACE_SECONDS, MOST_GRACE_SECONDS);
     }
 
-    /** Until a lost node is noticed and a ring without it is formed. */
+    /** Returns the time to detect a lost node and form a ring without it. */
     private static long formingMillis(Reading reading) {
         if (reading.result() instanceof ConfigurationResult.Accepted accepted) {
             TotemParameters totem = accepted.configuration().cluster().totem();

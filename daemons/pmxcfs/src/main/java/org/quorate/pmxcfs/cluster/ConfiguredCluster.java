@@ -15,7 +15,7 @@ import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.host.DefaultPaths;
 
-/** The cluster's name and nodes, from the engine's map of its configuration (spec 60 §8.2). */
+/** Reads the cluster's name and nodes from corosync's cmap (spec 60 §8.2). */
 final class ConfiguredCluster {
     private static final String NODES = "nodelist.node.";
     private static final int DEFAULT_VOTES = 1;
@@ -45,7 +45,7 @@ final class ConfiguredCluster {
                 nodes);
     }
 
-    /** The ring's key, by which it keeps others out; empty if this process may not read it, or there is none. */
+    /** Returns the ring's authkey, or an empty array if there is none or this process may not read it. */
     static byte[] key(ClusterMap map) {
         String file = map.get("totem.keyfile").map(CmapValue::asString).orElse(DefaultPaths.AUTHKEY);
         try {
@@ -55,7 +55,7 @@ final class ConfiguredCluster {
         }
     }
 
-    /** A node needs a name and an id. */
+    /** Returns the node, or null if it lacks a name or an ID. */
     private static ClusterInformation.@Nullable Node node(Map<String, CmapValue> fields) {
         CmapValue id = fields.get("nodeid");
         CmapValue name = fields.getOrDefault("name", fields.get("ring0_addr"));

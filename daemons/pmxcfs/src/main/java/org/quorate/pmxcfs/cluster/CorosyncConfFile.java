@@ -11,8 +11,8 @@ import org.quorate.clusterfs.log.LogSink;
 import org.quorate.posix.file.DurableFile;
 
 /**
- * The machine's {@code corosync.conf} (spec 60 §8.3), and beside it the one that was there before and, if a new one was not taken or
- * taken back, that.
+ * Manages the local {@code corosync.conf} (spec 60 §8.3) and two files next to it: the last good revision, and a
+ * revision that was rejected or rolled back.
  */
 final class CorosyncConfFile {
     private static final String MODE = "rw-r--r--";
@@ -33,17 +33,17 @@ final class CorosyncConfFile {
         log.log(Domain.DCDB, Level.CRIT, text);
     }
 
-    /** What the machine has; empty if it has none, or one that cannot be read, which is said. */
+    /** Returns the local file. It is empty if there is none, or if the file cannot be read, which is logged. */
     Candidate present() {
         return read(file);
     }
 
-    /** The last one that is known to be good. */
+    /** Returns the last revision that is known to be good. */
     Candidate lastGood() {
         return read(lastGood);
     }
 
-    /** What is not to be taken until there is a newer one; empty if that is nothing. */
+    /** Returns the revision that must not be installed until there is a newer one; empty if there is none. */
     Candidate takenBack() {
         return read(takenBack);
     }
@@ -60,10 +60,10 @@ final class CorosyncConfFile {
     }
 
     /**
-     * Has the machine get it; what it had is kept.
+     * Installs a revision locally and keeps the previous one.
      *
-     * @param proven whether the present one is good, so that one wants it back
-     * @return whether the machine has it; if not, that is said
+     * @param proven whether the current revision is good, so that it is worth rolling back to
+     * @return whether the revision was installed; a failure is logged
      */
     boolean take(Candidate candidate, Candidate present, boolean proven) {
         if (proven && !present.isEmpty() && !write(lastGood, present)) {
@@ -80,23 +80,23 @@ final class CorosyncConfFile {
         return true;
     }
 
-    /** Keeps in mind that it is not to be taken. */
+    /** Records that a revision must not be installed. */
     boolean refuse(Candidate candidate) {
         return write(takenBack, candidate);
     }
 
     /**
-     * Puts back what was there before.
+     * Rolls back to the previous revision.
      *
-     * @param before what to put back
-     * @return whether it is back; if not, that is said
+     * @param before the revision to restore
+     * @return whether it was restored; a failure is logged
      */
     boolean takeBack(Candidate candidate, Candidate before) {
         if (!isStill(candidate)) {
             return false;
         }
         if (before.isEmpty()) {
-            crit("there is no '%s' that could be put back".formatted(lastGood));
+            crit("cannot roll back: '%s' does not exist".formatted(lastGood));
             return false;
         }
         return refuse(candidate) && write(file, before);
@@ -106,14 +106,14 @@ final class CorosyncConfFile {
         if (present().isSameAs(expected)) {
             return true;
         }
-        crit("'%s' was changed by somebody else meanwhile: it is left as it is".formatted(file));
+        crit("'%s' was changed by another program in the meantime, and is left unchanged".formatted(file));
         return false;
     }
 
     /**
-     * Has the machine get again what was taken back.
+     * Reinstalls a revision that was rolled back.
      *
-     * @return whether the machine has it; if not, that is said
+     * @return whether the revision was installed; a failure is logged
      */
     boolean takeAgain(Candidate candidate) {
         if (!isStill(lastGood()) || !write(file, candidate)) {

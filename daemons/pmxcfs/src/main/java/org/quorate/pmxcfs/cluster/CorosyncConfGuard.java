@@ -12,38 +12,39 @@ import org.quorate.clusterfs.log.LogSink;
 import org.quorate.pmxcfs.cluster.Opinion.Stance;
 
 /**
- * Has the machine's {@code corosync.conf} follow that of the tree (spec 60 §8.3), but not blindly: what the cluster engine would refuse
- * on any node no node gets, and what costs the ring its quorum is taken back. Belongs to one thread, which may wait.
+ * Keeps the local {@code corosync.conf} in line with the one in the tree (spec 60 §8.3), with two safeguards. A file
+ * that corosync would reject on any node is installed on no node, and a file that costs the ring its quorum is rolled
+ * back. The object is confined to one thread, which may block.
  */
 public final class CorosyncConfGuard {
-    /** The cluster engine of this machine. */
+    /** The local corosync. */
     public interface Engine {
-        /** How it is now. */
+        /** Returns its current state. */
         EngineState state();
 
-        /** Has all engines of its ring read their files again; does not wait for it. */
+        /** Makes corosync reload its file on all nodes of the ring. The call does not wait for the reload. */
         void reload();
 
-        /** What became of the last {@link #reload}. */
+        /** Returns the outcome of the last {@link #reload}. */
         Reload lastReload();
     }
 
-    /** How far a reload is. */
+    /** The progress of a reload. */
     public enum Reload {
-        /** Not answered yet. */
+        /** The request has not been answered yet. */
         ASKED,
-        /** The engine of this machine has done it, and its state follows. */
+        /** The local corosync has reloaded, and its new state will follow. */
         DONE,
-        /** Refused, or there is no connection; the reason was said. */
+        /** The request was refused, or there is no connection. The reason has been logged. */
         FAILED
     }
 
-    /** The status of nodes, by which they tell each other what they think. */
+    /** The node status, through which nodes exchange their verdicts on a file. */
     public interface Peers {
         /** Sets a key of this node. */
         void tell(String key, byte[] value);
 
-        /** What the other nodes that are there have set it to, by their names. */
+        /** Returns the values that the other online nodes have for a key, by node name. */
         Map<String, byte[]> told(String key);
     }
 
@@ -55,18 +56,20 @@ public final class CorosyncConfGuard {
     private final MissedReload missedReload = new MissedReload();
 
     private @Nullable ReloadTrial trial;
-    /** What goes on if the present trial ends with the file from before, which was on trial itself. */
+    /**
+     * The trial that resumes if the current one ends by restoring the previous file, which was itself still on trial.
+     */
     private @Nullable ReloadTrial superseded;
-    /** What the tree has and this machine does not take; null if nothing. */
+    /** The tree's revision that this machine refuses to install; null if there is none. */
     private @Nullable Candidate blocked;
 
-    /** What this node thinks of the tree's file; null if it has not heard of one. */
+    /** This node's verdict on the tree's file; null if it has not seen one. */
     private @Nullable Opinion own;
 
     /**
-     * One of the machine's file.
+     * Creates the guard for the local file.
      *
-     * @param nodeName by which the cluster engine finds this node in the file
+     * @param nodeName the name by which corosync finds this node in the file
      */
     public CorosyncConfGuard(Path file, String nodeName, Engine engine, Peers peers, LogSink log) {
         this.file = new CorosyncConfFile(file, log);
@@ -81,15 +84,15 @@ public final class CorosyncConfGuard {
     }
 
     private static String name(Candidate candidate) {
-        return "corosync.conf of version " + candidate.versionText();
+        return "corosync.conf version " + candidate.versionText();
     }
 
     /**
-     * The tree has this file now.
+     * Handles a new revision of the tree's file.
      *
-     * @param content empty if it has none
-     * @param reload whether this node has changed it, and so has the cluster reload
-     * @param now milliseconds by a clock that only goes forward
+     * @param content empty if the tree has no such file
+     * @param reload whether this node changed the file, and must therefore make the cluster reload
+     * @param now milliseconds on a monotonic clock
      */
     public void follow(byte[] content, boolean reload, long now) {
         Candidate candidate = new Candidate(content);
@@ -115,8 +118,8 @@ public final class CorosyncConfGuard {
     }
 
     /**
-     * Whether this machine has not had enough of it already. One without a file is not asked: what it took back was then of a cluster that
-     * it has left.
+     * Returns false if this machine has already rejected or rolled back this revision or a newer one. The check is
+     * skipped on a machine without a local file, because its rollback belongs to a cluster that it has left.
      */
     private boolean mayBeTaken(Candidate candidate) {
         Candidate takenBack = file.takenBack();
@@ -127,11 +130,11 @@ public final class CorosyncConfGuard {
         blocked = candidate;
         log(
                 Level.CRIT,
-                name(candidate) + " is not taken, as this node has refused or taken back version "
-                        + takenBack.versionText() + ": correct it in the tree and raise config_version");
+                name(candidate) + " was not installed, because this node has rejected or rolled back version "
+                        + takenBack.versionText() + ": correct /etc/pve/corosync.conf and raise config_version");
         Opinion told = own;
         if (told == null || !told.isOf(candidate) || told.stance() != Stance.REFUSED) {
-            tell(candidate, Stance.WITHDRAWN, "it was taken back");
+            tell(candidate, Stance.WITHDRAWN, "it was rolled back earlier");
         }
         return false;
     }
@@ -143,9 +146,10 @@ public final class CorosyncConfGuard {
         if (refusal != null) {
             log(
                     Level.CRIT,
-                    name(candidate) + " is not taken, '" + file + "' stays as it is: " + refusal
-                            + " (the way out: correct it in the tree and raise config_version)");
-            // Nor at the next start of this node, alone, when what was missing here is there.
+                    name(candidate) + " was not installed, and '" + file + "' is unchanged: " + refusal
+                            + " (to fix: correct /etc/pve/corosync.conf and raise config_version)");
+            // The refusal is recorded so that the file is not installed at this node's next start either, when it is
+            // alone and whatever was missing here exists.
             if (present.isEmpty() || file.refuse(candidate)) {
                 tell(candidate, Stance.REFUSED, refusal);
             }
@@ -155,8 +159,8 @@ public final class CorosyncConfGuard {
         if (!objections.isEmpty() && !present.isEmpty()) {
             log(
                     Level.CRIT,
-                    name(candidate) + " is not taken: " + text(objections)
-                            + " (the way out: correct it in the tree and raise config_version)");
+                    name(candidate) + " was not installed: " + text(objections)
+                            + " (to fix: correct /etc/pve/corosync.conf and raise config_version)");
             if (file.refuse(candidate)) {
                 tell(candidate, Stance.WITHDRAWN, text(objections));
             }
@@ -174,23 +178,29 @@ public final class CorosyncConfGuard {
         boolean quorate = (engine.state().quorate() || (running != null && running.wasQuorateBefore()))
                 && mayBeTakenBack(candidate);
         superseded = proven ? null : running;
-        // Without an older file there is nothing that an engine runs with, and nothing to go back to.
+        // Without an older file, corosync is not running with anything, and there is nothing to roll back to.
         trial = present.version() == 0
                 ? null
                 : new ReloadTrial(candidate, present, reload, engine.state().loads(), quorate, graceSeconds, now);
         tell(candidate, Stance.WILLING, "");
     }
 
-    /** Not if that would change who has quorum: two parts of a broken ring could both have it. */
+    /**
+     * Returns whether the revision may be rolled back automatically. It may not if that would change the votes, because
+     * a split brain could result.
+     */
     private boolean mayBeTakenBack(Candidate candidate) {
         boolean same = check.countVotesAlike(candidate, file.lastGood());
         if (!same) {
-            log(Level.NOTICE, name(candidate) + " changes votes: it is not taken back by itself");
+            log(Level.NOTICE, name(candidate) + " changes the votes, so it will not be rolled back automatically");
         }
         return same;
     }
 
-    /** The ring lives with what this node was kept from: taken back here alone, perhaps before a restart. */
+    /**
+     * Installs a blocked revision if the other nodes run with it. It was rolled back on this node only, perhaps before
+     * a restart.
+     */
     private void takeWhatOthersKeep(long now) {
         Candidate candidate = blocked;
         if (candidate == null || !Opinion.isKept(others(), candidate)) {
@@ -200,7 +210,7 @@ public final class CorosyncConfGuard {
         Candidate present = file.present();
         ConfigurationCheck.Judgement judgement = check.judge(candidate, present);
         if (judgement.refusal() == null && !candidate.isOlderThan(present)) {
-            log(Level.WARNING, name(candidate) + " is taken after all: other nodes run with it");
+            log(Level.WARNING, name(candidate) + " is installed after all, because other nodes run with it");
             take(candidate, present, judgement.graceSeconds(), false, now);
             engine.reload();
         }
@@ -228,9 +238,9 @@ public final class CorosyncConfGuard {
     }
 
     /**
-     * Time has passed. To be called several times a second.
+     * Checks corosync's state and advances the current trial. It must be called several times a second.
      *
-     * @param now milliseconds by a clock that only goes forward
+     * @param now milliseconds on a monotonic clock
      */
     public void observe(long now) {
         EngineState state = engine.state();
@@ -259,7 +269,7 @@ public final class CorosyncConfGuard {
             if (told.isOf(present)) {
                 tell(present, Stance.KEPT, "");
             } else {
-                // changed by hand: what this node thinks of that nobody has asked
+                // The file was edited by hand, and this node has no verdict on that content.
                 own = null;
             }
         }
@@ -267,23 +277,26 @@ public final class CorosyncConfGuard {
 
     private void repeatMissedReload(EngineState state, long now) {
         Opinion told = own;
-        // Reading the other opinions takes a turn of the owner thread, which an idle node should not cost.
+        // Reading the other nodes' verdicts takes the owner thread's lock, which an idle node should avoid.
         Map<String, Opinion> others = told != null && MissedReload.isBehind(told, state) ? others() : Map.of();
         if (!missedReload.isDue(told, state, others, now)) {
             return;
         }
         Candidate present = file.present();
-        // Nobody has verified a file that was edited by hand in the meantime.
+        // A file that was edited by hand in the meantime has not been validated.
         if (told != null && told.isOf(present)) {
             log(
                     Level.NOTICE,
-                    "%s is reloaded: other nodes run with it, and this node still runs with version %s"
+                    "reloading %s: other nodes run with it, but this node still runs with version %s"
                             .formatted(name(present), Long.toUnsignedString(state.configVersion())));
             engine.reload();
         }
     }
 
-    /** Whether nothing that is still to come decides on the last file followed: the engine runs with it, or does not and it was said why. */
+    /**
+     * Returns whether the outcome for the last revision is known: corosync runs with it, or does not and the reason has
+     * been logged.
+     */
     public boolean isSettled() {
         ReloadTrial running = trial;
         Reload reload = engine.lastReload();
@@ -301,7 +314,7 @@ public final class CorosyncConfGuard {
             case SAY_NOT_READ ->
                 log(
                         Level.WARNING,
-                        "the cluster engine has reloaded, and runs with version %s instead of %s: does it read '%s'?"
+                        "corosync has reloaded, but runs with version %s instead of %s: check that it reads '%s'"
                                 .formatted(
                                         Long.toUnsignedString(state.configVersion()), candidate.versionText(), file));
             case WITHDRAW -> withdraw(running, others);
@@ -311,7 +324,7 @@ public final class CorosyncConfGuard {
         }
     }
 
-    /** Unless the tree has another one by now, of which more is to be said. */
+    /** Announces that the revision is kept, unless the tree has a newer one by now, whose verdict takes precedence. */
     private void keep(Candidate candidate) {
         Opinion told = own;
         if (told == null || told.isOf(candidate)) {
@@ -323,7 +336,7 @@ public final class CorosyncConfGuard {
         if (!running.silent(others).isEmpty()) {
             log(
                     Level.WARNING,
-                    name(running.candidate()) + " is reloaded without having heard from "
+                    name(running.candidate()) + " is being reloaded without confirmation from "
                             + String.join(", ", running.silent(others)));
         }
         engine.reload();
@@ -335,9 +348,9 @@ public final class CorosyncConfGuard {
         if (file.takeBack(candidate, running.before())) {
             log(
                     Level.CRIT,
-                    name(candidate) + " is not reloaded, and version "
+                    name(candidate) + " was rolled back before the reload, and version "
                             + file.present().versionText() + " is in '" + file + "' again: " + why
-                            + " (the way out: correct it in the tree and raise config_version)");
+                            + " (to fix: correct /etc/pve/corosync.conf and raise config_version)");
             tell(candidate, Stance.WITHDRAWN, why);
         }
     }
@@ -347,7 +360,8 @@ public final class CorosyncConfGuard {
         if (file.takeBack(candidate, file.lastGood())) {
             log(
                     Level.CRIT,
-                    "quorum was lost with %s and did not come back for %d s: version %s is in '%s' again and is reloaded (the way out: correct it in the tree and raise config_version)"
+                    ("quorum was lost with %s and did not return within %d s: rolled back to version %s in '%s' and reloading"
+                                    + " (to fix: correct /etc/pve/corosync.conf and raise config_version)")
                             .formatted(
                                     name(candidate),
                                     running.graceSeconds(),
@@ -364,10 +378,11 @@ public final class CorosyncConfGuard {
         if (file.takeAgain(candidate)) {
             log(
                     Level.CRIT,
-                    name(candidate) + " is in '" + file + "' again and is reloaded: "
+                    name(candidate) + " was reinstalled in '" + file + "' and is being reloaded: "
                             + (state.quorate()
                                     ? "the other nodes run with it"
-                                    : "the one before did not bring quorum back, so it was not the reason, or this node's only"));
+                                    : "the rollback did not restore quorum, so the file was not the cause, or only this node"
+                                            + " rolled back"));
             tell(candidate, Stance.WILLING, "");
             engine.reload();
         }

@@ -30,14 +30,18 @@ import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 
 /**
- * Keeps in touch with the cluster engine of this machine, Quorate or corosync: quorum, the configuration's nodes and both groups
- * (spec 60 §8). One thread that may wait; when anything is lost all of it is, and it begins anew.
+ * Maintains the connection to the local corosync, which may be Quorate's or the C implementation: quorum, the
+ * configured nodes and both groups (spec 60 §8). It runs one thread, which may block. If any part of the connection is
+ * lost, all of it is closed and made again.
  */
 public final class CorosyncConnection implements GroupMembership.Events, CorosyncConfGuard.Engine, AutoCloseable {
     private static final long RETRY_NANOS = 1_000_000_000L;
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(8);
 
-    /** Votes have to be asked for: they change without a word when somebody sets what is expected. */
+    /**
+     * The interval at which votes are polled, because they change without a notification when the expected votes are
+     * set.
+     */
     private static final long VOTES_EVERY_NANOS = 10_000_000_000L;
 
     private final Supplier<Cluster> connecting;
@@ -54,12 +58,15 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     private volatile EngineState state = EngineState.UNKNOWN;
     private volatile CorosyncConfGuard.Reload reload = CorosyncConfGuard.Reload.DONE;
 
-    /** Owned by the owner's thread: what is of an earlier membership counts no more. */
+    /**
+     * The current membership in each group; events of earlier memberships are ignored. The map belongs to the owner
+     * thread.
+     */
     private final Map<Group, GroupMembership> current = new EnumMap<>(Group.class);
 
     // ---- owned by this thread
     private @Nullable Cluster cluster;
-    /** Why the engine could not be reached when that was last said; empty if it was. */
+    /** The last logged reason why corosync was unreachable; empty if it is reachable. */
     private String unreachable = "";
 
     private boolean quorate;
@@ -74,13 +81,14 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     private long votesAt;
 
     /**
-     * A connection that is not made yet.
+     * Creates the connection without connecting yet.
      *
-     * @param connecting makes one that does not reconnect by itself
-     * @param owner has things done by the owner's thread
-     * @param pid of this process, as it joins groups
-     * @param home which cluster the tree belongs to: another's engine is none
-     * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring
+     * @param connecting opens a client connection that does not reconnect by itself
+     * @param owner runs tasks on the owner thread
+     * @param pid the pid with which this process joins groups
+     * @param home the cluster to which the tree belongs; a corosync of another cluster is treated as unreachable
+     * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a
+     *     quorate ring
      */
     public CorosyncConnection(
             Supplier<Cluster> connecting,
@@ -103,7 +111,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         }
     }
 
-    /** Begins. */
+    /** Starts the connection's thread. */
     public CorosyncConnection start() {
         thread.start();
         return this;
@@ -182,7 +190,9 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
                 .forEach((key, value) -> versions.onKey(key, Optional.of(value)));
     }
 
-    /** Whether the engine's cluster is the tree's, as far as can be told before there are others. */
+    /**
+     * Returns whether corosync's cluster is the tree's cluster, as far as that is known before other members appear.
+     */
     private boolean isOfHome(Cluster made) {
         ClusterInformation engine = ConfiguredCluster.read(made.configuration());
         byte[] key = ConfiguredCluster.key(made.configuration());
@@ -196,7 +206,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
                 owner.accept(() -> writing.doubtTree(() -> commands.add(this::cameHome)));
             }
             case FOREIGN -> {
-                sayForeign("the cluster engine of this machine is of cluster '%s', and the tree is of cluster '%s'"
+                sayForeign("the local corosync belongs to cluster '%s', but the database belongs to cluster '%s'"
                         .formatted(engine.name(), home.name()));
                 return false;
             }
@@ -211,12 +221,12 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
                     Domain.MAIN,
                     Level.CRIT,
                     reason
-                            + ": neither is given to the other, and the tree stays read-only (the way out: start the right"
-                            + " engine; or, to have the other cluster's tree here, stop pmxcfs, move config.db away and start it)");
+                            + ": not synchronizing, and /etc/pve stays read-only (to fix: start corosync with the right configuration;"
+                            + " or, to use the other cluster's files here, stop pmxcfs, move config.db away and start it again)");
         }
     }
 
-    /** The others have the same tree, or had its past. */
+    /** Records that the tree belongs to this cluster, because the other members have the same tree or a related one. */
     private void cameHome() {
         isAtHome = true;
         rememberHome();
@@ -232,7 +242,10 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         }
     }
 
-    /** In the original each service says it for itself. The reason is said whenever it is another one. */
+    /**
+     * Logs that corosync is unreachable, once for each service as pmxcfs does. The reason is logged whenever it
+     * changes.
+     */
     private void sayUnreachable(String reason) {
         if (unreachable.isEmpty()) {
             String text = "_initialize failed: CS_ERR_LIBRARY (failed to connect to corosync)";
@@ -248,7 +261,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         }
         if (!reason.equals(unreachable)) {
             unreachable = reason;
-            log.log(Domain.MAIN, Level.INFO, "waiting for the cluster engine: " + reason);
+            log.log(Domain.MAIN, Level.INFO, "waiting for corosync: " + reason);
         }
     }
 
@@ -263,13 +276,13 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
             try {
                 lost.close();
             } catch (ClusterException e) {
-                log.log(Domain.MAIN, Level.DEBUG, "closing the connection to the cluster engine: " + e.getMessage());
+                log.log(Domain.MAIN, Level.DEBUG, "closing the connection to corosync: " + e.getMessage());
             }
             tellOwner(() -> List.copyOf(current.values()).forEach(this::forget));
         }
     }
 
-    /** While this thread ends, there may be nobody to be told. */
+    /** Runs a task on the owner thread, which may have stopped already while this thread is ending. */
     private void tellOwner(Runnable task) {
         try {
             owner.accept(task);
@@ -278,7 +291,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         }
     }
 
-    /** Does something with the connection, if there is one; if it fails, the connection is given up. */
+    /** Runs work with the connection, if there is one. If the work fails, the connection is closed. */
     private void withCluster(String what, Consumer<Cluster> work) {
         Cluster present = cluster;
         if (present == null) {
@@ -294,7 +307,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
 
     // ---- quorum and configuration
 
-    @SuppressWarnings("ReferenceEquality") // a verdict may have waited in the queue while its connection was replaced
+    @SuppressWarnings("ReferenceEquality") // A verdict may have waited in the queue while its connection was replaced.
     private void quorumChanged(Cluster from, Quorum now) {
         if (from == cluster) {
             quorate = now.quorate();
@@ -317,9 +330,8 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     private void readVotes() {
         votesAt = System.nanoTime();
         withCluster("reading votes", present -> {
-            // corosync does not answer while a ring is synchronizing, and the loss of quorum must not wait for that. An
-            // engine without a
-            // quorum provider has no votes.
+            // corosync does not answer while a ring is synchronizing, and the loss of quorum must not wait for that.
+            // Without a quorum provider there are no votes.
             VoteRule rule = quorate && !ring.equals(RingId.NONE)
                     ? EngineVotes.rule(present.votes().local(), information, needsMajority)
                     : VoteRule.ofRing(information);
@@ -356,7 +368,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
                     present.administration().reload();
                     reload = CorosyncConfGuard.Reload.DONE;
                 } catch (RequestRefusedException refused) {
-                    log.log(Domain.DCDB, Level.CRIT, "the cluster engine does not reload: " + refused.getMessage());
+                    log.log(Domain.DCDB, Level.CRIT, "corosync refused to reload: " + refused.getMessage());
                 }
             });
             if (reload == CorosyncConfGuard.Reload.ASKED) {
@@ -372,7 +384,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
 
     // ---- groups
 
-    /** What a state machine asks for, in the owner's thread. */
+    /** Carries out a state machine's requests. It is called on the owner thread. */
     private final class Link implements GroupConnection {
         private final Group group;
 
@@ -431,7 +443,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         over(membership);
     }
 
-    /** Tells the state machine, unless it has heard already that it is no member. */
+    /** Notifies the state machine that the membership has ended, unless it already knows. */
     private void over(GroupMembership membership) {
         tellOwner(() -> forget(membership));
     }
@@ -486,7 +498,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         commands.add(() -> {});
         try {
             if (!thread.join(CLOSE_PATIENCE)) {
-                log.log(Domain.MAIN, Level.WARNING, "the cluster engine does not let go; leaving without it");
+                log.log(Domain.MAIN, Level.WARNING, "the connection to corosync did not close in time; exiting anyway");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

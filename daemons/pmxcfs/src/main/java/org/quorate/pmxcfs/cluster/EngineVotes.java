@@ -4,11 +4,16 @@ import org.quorate.client.VoteInfo;
 import org.quorate.clusterfs.node.VoteRule;
 import org.quorate.clusterfs.status.ClusterInformation;
 
-/** Passes the client's view of the engine's votes to {@link VoteRule#of}. */
+/** Passes the client library's view of corosync's votes to {@link VoteRule#of}. */
 final class EngineVotes {
     private EngineVotes() {}
 
-    /** @param needsMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring */
+    /**
+     * Returns the rule for the reported votes.
+     *
+     * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a
+     *     quorate ring
+     */
     static VoteRule rule(VoteInfo info, ClusterInformation cluster, boolean needsMajority) {
         int flags = 0;
         int bit = 1;

@@ -22,24 +22,27 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.replication.Delivered;
 
 /**
- * One stay in one group, from a join to its end. What the engine does not take at once is sent by a thread of its own, in order: the
- * owner of the tree must not wait for a ring that is forming.
+ * One membership in a CPG group, from the join until it ends. Messages that corosync does not accept at once are sent
+ * in order by a separate thread, because the owner thread must not wait for a ring to form.
  *
- * <p>What waits to be sent is at most one message for each caller that waits, and the tree once for an exchange.
+ * <p>The send queue holds at most one message for each waiting caller, plus one copy of the tree for an exchange.
  */
 final class GroupMembership implements GroupListener {
-    /** Ends the sender: no message is empty. */
+    /** The marker that stops the sender thread. No real message is empty. */
     private static final byte[] END = {};
 
-    /** Far fewer than fill the socket to an engine that is stopped, which would hold the caller up. */
+    /**
+     * The limit on messages in flight that are sent directly. It is far below what would fill the socket to a stopped
+     * corosync and block the caller.
+     */
     private static final int MOST_SENT_AT_ONCE = 32;
 
-    /** Messages are handed over together, so that one acknowledgement covers them. A batch ends at these limits, too. */
+    /** The maximum size of a batch. Messages are handed over in batches, so that one acknowledgement covers them. */
     private static final int MOST_IN_BATCH = 64;
 
     private static final int MOST_BYTES_IN_BATCH = 256 << 10;
 
-    /** What happens in the group, told in its order by a thread of the group's own. */
+    /** Receives the group's events, in order, on the group's own thread. */
     interface Events {
         void membersChanged(GroupMembership membership, List<ProcessId> members, boolean somebodyJoined);
 
@@ -47,7 +50,7 @@ final class GroupMembership implements GroupListener {
 
         void delivered(GroupMembership membership, List<Delivered> batch);
 
-        /** It is over. */
+        /** Reports that the membership has ended. */
         void lost(GroupMembership membership, String reason);
     }
 
@@ -57,13 +60,13 @@ final class GroupMembership implements GroupListener {
     private final Thread sender;
     private volatile org.quorate.client.@Nullable Group joined;
 
-    /** Messages that the sender has not got rid of. */
+    /** The number of messages that the sender thread has yet to send. */
     private final AtomicInteger unsent = new AtomicInteger();
 
-    /** Own messages that have not come back. */
+    /** The number of this member's messages that have not been delivered back yet. */
     private final AtomicInteger underWay = new AtomicInteger();
 
-    /** The group's thread owns these. */
+    /** The current batch, which belongs to the group's thread. */
     private final List<Delivered> batch = new ArrayList<>();
 
     private int batchBytes;
@@ -80,16 +83,16 @@ final class GroupMembership implements GroupListener {
     }
 
     /**
-     * Joins, and waits until this process is a member.
+     * Joins the group, and waits until this process is a member.
      *
-     * @throws ClusterException if it cannot
+     * @throws ClusterException if the join fails
      */
     void join(Cluster cluster) {
         joined = cluster.join(new String(group.cpgName(), StandardCharsets.US_ASCII), this);
         sender.start();
     }
 
-    /** Has a message sent. */
+    /** Sends a message, or queues it for the sender thread. */
     void enqueue(byte[] message) {
         if (underWay.incrementAndGet() > MOST_SENT_AT_ONCE || unsent.get() > 0 || !isTakenAtOnce(message)) {
             unsent.incrementAndGet();
@@ -102,7 +105,7 @@ final class GroupMembership implements GroupListener {
         try {
             return to != null && to.trySend(message);
         } catch (ClusterException over) {
-            // The sender meets the same, and may tell the owner of it.
+            // The sender thread will get the same error, and it may report it to the owner thread.
             return false;
         }
     }
@@ -121,7 +124,10 @@ final class GroupMembership implements GroupListener {
         }
     }
 
-    /** A large message goes in parts, which a change of the ring tears apart: nobody has got it then. */
+    /**
+     * Sends a message, retrying if it is interrupted. A large message is sent in fragments, and if a ring change
+     * interrupts it, no member has received it.
+     */
     private static void sendWhole(org.quorate.client.Group to, byte[] message) {
         while (true) {
             try {
@@ -135,9 +141,9 @@ final class GroupMembership implements GroupListener {
         }
     }
 
-    /** Leaves; that shows as a change of the members, unless the connection is lost. */
+    /** Leaves the group. A membership change follows, unless the connection is lost. */
     void leave() {
-        // nothing is sent from now on
+        // This keeps any further message from being sent.
         unsent.incrementAndGet();
         outgoing.add(END);
         org.quorate.client.Group left = joined;

@@ -20,21 +20,24 @@ import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.posix.file.DurableFile;
 
 /**
- * Which cluster the tree of this node belongs to, kept in a file beside the data base: the cluster's name, and a checksum of
- * its ring's key or, where none can be read, of its nodes. The cluster engine that answers on this machine may be another cluster's.
+ * Records which cluster this node's tree belongs to, because the local corosync may belong to another one. A file next
+ * to the database holds the cluster's name and a checksum of its authkey or, if no key can be read, of its nodes.
  */
 public final class HomeCluster {
     private static final String MODE = "rw-------";
     private static final Pattern FORM = Pattern.compile("name: (.*)\nring: ([0-9a-f]{64})\n");
     private static final Pattern NAME = Pattern.compile("(?m)^\\s*cluster_name\\s*:\\s*(.*?)\\s*$");
 
-    /** What an engine's cluster is to the tree. */
+    /** How corosync's cluster relates to the tree. */
     enum Relation {
-        /** Its own. */
+        /** It is the tree's cluster. */
         HOME,
-        /** Its name is right, and its key is not that of last time, or there is none and the nodes are others: the others' tree will tell. */
+        /**
+         * The name matches, but the key has changed, or there is no key and the nodes have changed. The other members'
+         * trees will decide.
+         */
         DOUBTFUL,
-        /** Another one. */
+        /** It is another cluster. */
         FOREIGN
     }
 
@@ -47,11 +50,12 @@ public final class HomeCluster {
     private @Nullable Known known;
 
     /**
-     * That of a node's tree.
+     * Reads the record for a node's tree.
      *
-     * @param file where it is kept
-     * @param isNewTree whether there was no data base before: then the tree belongs nowhere yet, whatever the file says
-     * @param corosyncConf of the tree, as it is now; empty if it has none
+     * @param file the file that holds the record
+     * @param isNewTree whether there was no database before; the tree then belongs to no cluster yet, whatever the file
+     *     says
+     * @param corosyncConf supplies the tree's current corosync.conf; empty if it has none
      */
     public HomeCluster(Path file, boolean isNewTree, Supplier<byte[]> corosyncConf, LogSink log) {
         this.file = file;
@@ -73,7 +77,10 @@ public final class HomeCluster {
         }
     }
 
-    /** Of a data base that the original or an earlier version has left, its own {@code corosync.conf} says where it belongs. */
+    /**
+     * Compares corosync's cluster with the tree's. For a database from pmxcfs or an earlier release, the tree's own
+     * {@code corosync.conf} says where it belongs.
+     */
     Relation relationTo(ClusterInformation engine, byte[] key) {
         Known home = known;
         if (home == null && isNewTree) {
@@ -88,7 +95,7 @@ public final class HomeCluster {
         return home != null && home.ring().equals(ring(engine, key)) ? Relation.HOME : Relation.DOUBTFUL;
     }
 
-    /** The name by which people know it. */
+    /** Returns the name of the tree's cluster. */
     String name() {
         Known home = known;
         return home == null ? configuredName() : home.name();
@@ -99,7 +106,7 @@ public final class HomeCluster {
         return matcher.find() ? matcher.group(1) : "";
     }
 
-    /** The tree belongs to this cluster. */
+    /** Records that the tree belongs to this cluster. */
     void remember(ClusterInformation engine, byte[] key) {
         Known now = new Known(engine.name(), ring(engine, key));
         if (now.equals(known)) {

@@ -24,7 +24,7 @@ final class MissedReload {
     /** During a regular reload the versions of the members differ for a moment, so the difference must last this long. */
     private static final long SETTLE_MILLIS = 2_000;
 
-    /** The opinion for which the conditions have held since {@link #since}, or null. */
+    /** The verdict for which the conditions have held since {@link #since}, or null. */
     private @Nullable Opinion pending;
 
     private long since;
@@ -33,9 +33,9 @@ final class MissedReload {
     /**
      * Returns true if the cluster is to reload now. Call it several times a second.
      *
-     * @param own this node's opinion of the file in the tree, or null if it has none
-     * @param others the opinions of the other nodes by name
-     * @param now milliseconds of a monotonic clock
+     * @param own this node's verdict on the file in the tree, or null if it has none
+     * @param others the verdicts of the other nodes by name
+     * @param now milliseconds on a monotonic clock
      */
     boolean isDue(@Nullable Opinion own, EngineState engine, Map<String, Opinion> others, long now) {
         if (own == null || own.equals(reloaded) || !isBehind(own, engine) || !isAgreed(own, others)) {

@@ -11,30 +11,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a node thinks of a {@code corosync.conf}, as it tells the other nodes by a key of its status: {@code VERSION CHECKSUM STANCE
- * REASON}. Nodes of the original store the key and do not look at it.
+ * A node's verdict on a {@code corosync.conf}, which it publishes to the other nodes in a status key:
+ * {@code VERSION CHECKSUM STANCE REASON}. pmxcfs nodes store the key but ignore it.
  *
  * @param version unsigned
- * @param checksum CRC32C of the text
- * @param reason of a refusal; else empty
+ * @param checksum the CRC32C of the text
+ * @param reason the reason for a refusal or rollback; otherwise empty
  */
 record Opinion(long version, int checksum, Stance stance, String reason) {
     static final String KEY = "corosync-conf";
 
-    /** Longer ones are cut. */
+    /** The length at which reasons are truncated. */
     private static final int LONGEST_REASON = 500;
 
     private static final Pattern FORM = Pattern.compile("([0-9]{1,20}) ([0-9a-f]{8}) ([a-z]+)(?: (.*))?");
 
-    /** What the node does with it. */
+    /** What the node does with the file. */
     enum Stance {
-        /** Its machine has the file; nothing is known against it. */
+        /** The file is installed locally, and no problem with it is known. */
         WILLING,
-        /** Its cluster engine runs with it. */
+        /** The node's corosync runs with the file. */
         KEPT,
-        /** Its machine does not get the file, for it is wrong. */
+        /** The file is invalid and is not installed. */
         REFUSED,
-        /** Its machine has the file from before, for the sake of other nodes or because quorum was lost. */
+        /** The node keeps the previous file, because other nodes objected or quorum was lost. */
         WITHDRAWN
     }
 
@@ -59,7 +59,7 @@ record Opinion(long version, int checksum, Stance stance, String reason) {
                 .getBytes(UTF_8);
     }
 
-    /** Empty if it has another form, as one of a later version might. */
+    /** Decodes a verdict. Returns empty for an unknown format, which a later release might use. */
     static Optional<Opinion> decode(byte[] value) {
         Matcher matcher = FORM.matcher(new String(value, UTF_8));
         if (!matcher.matches()) {
@@ -85,23 +85,24 @@ record Opinion(long version, int checksum, Stance stance, String reason) {
         }
     }
 
-    /** Whether the cluster engine of one of these nodes runs with it. */
+    /** Returns whether corosync runs with the revision on one of these nodes. */
     static boolean isKept(Map<String, Opinion> nodes, Candidate candidate) {
         return nodes.values().stream().anyMatch(each -> each.isOf(candidate) && each.stance() == Stance.KEPT);
     }
 
     /**
-     * Who is against it and why: those who refuse it, or if there is none of these, those who took it back. Nobody if the cluster engine
-     * of some node runs with it already, for then a node that cannot has to be helped by itself.
+     * Returns the nodes that object, with their reasons: those that rejected the revision or, if there are none, those
+     * that rolled it back. The result is empty if corosync already runs with it on some node, because a node that
+     * cannot must then be fixed individually.
      *
-     * @param nodes by name
+     * @param nodes the verdicts by node name
      */
     static SortedMap<String, String> objections(Map<String, Opinion> nodes, Candidate candidate) {
         if (isKept(nodes, candidate)) {
             return new TreeMap<>();
         }
-        SortedMap<String, String> refusals = with(Stance.REFUSED, "refuses it: ", nodes, candidate);
-        return refusals.isEmpty() ? with(Stance.WITHDRAWN, "took it back: ", nodes, candidate) : refusals;
+        SortedMap<String, String> refusals = with(Stance.REFUSED, "rejected it: ", nodes, candidate);
+        return refusals.isEmpty() ? with(Stance.WITHDRAWN, "rolled it back: ", nodes, candidate) : refusals;
     }
 
     private static SortedMap<String, String> with(

@@ -4,50 +4,57 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A new {@code corosync.conf} from the moment the machine has it until it is known whether the ring lives with it: the nodes are asked,
- * the cluster engine reloads, quorum is watched; if it is lost for good the file from before is put back, and if that does not
- * help either, the new one again, for then it was not the file. Decides only: what is seen is told, what is to be done is answered.
+ * Supervises a new {@code corosync.conf} from its installation until it is known whether the ring works with it. The
+ * nodes are polled, corosync reloads, and quorum is watched. If quorum is lost and does not return, the previous file
+ * is restored. If that does not help either, the new file was not the cause and is reinstalled. This class only
+ * decides: it receives observations and returns the action to take.
  */
 final class ReloadTrial {
-    /** Nodes of the original say nothing, and shall have written their files by then (spec 60 §8.3). */
+    /**
+     * The minimum wait before a reload. pmxcfs nodes publish no verdict, and should have written their files by then
+     * (spec 60 §8.3).
+     */
     private static final long FIRST_MILLIS = 1_000;
 
-    /** So long a node that says something is waited for. */
+    /** The longest wait for the verdict of a node that publishes verdicts. */
     private static final long PATIENCE_MILLIS = 5_000;
 
-    /** When whoever made the change has decided. */
+    /** The time by which the node that made the change has decided whether to reload. */
     private static final long DECIDED_MILLIS = 15_000;
 
-    /** A quorum that is lost later has other reasons. */
+    /** The time for which quorum is watched. A later loss of quorum has other causes. */
     private static final long WATCH_MILLIS = 60_000;
 
     private static final long NEVER = Long.MIN_VALUE;
 
-    /** What is to be done. */
+    /** The action to take. */
     enum Step {
-        /** Nothing now. */
+        /** Do nothing for now. */
         WAIT,
-        /** The cluster reloads. */
+        /** Make the cluster reload. */
         RELOAD,
-        /** The engine has reloaded and runs with another file: said once, for whoever waits. */
+        /** Log once, for a waiting caller, that corosync has reloaded but runs with another file. */
         SAY_NOT_READ,
-        /** A node refuses it and no engine has read it: the file from before is put back. Over. */
+        /**
+         * Restore the previous file, because a node rejects the new one and corosync has not read it. This ends the
+         * trial.
+         */
         WITHDRAW,
-        /** Quorum is lost: the file from before is put back, and this node's engine reloads. */
+        /** Restore the previous file and make the local corosync reload, because quorum is lost. */
         REVERT,
-        /** The new file is put in place again, and the engine reloads. Over. */
+        /** Reinstall the new file and make corosync reload. This ends the trial. */
         TAKE_AGAIN,
-        /** The ring lives with it. Over. */
+        /** Keep the file, because the ring works with it. This ends the trial. */
         KEEP,
-        /** What it is worth cannot be told; all stays as it is. Over. */
+        /** Change nothing, because the file's effect cannot be determined. This ends the trial. */
         LEAVE
     }
 
     /**
-     * What is seen.
+     * One observation.
      *
-     * @param now milliseconds by a clock that only goes forward
-     * @param others what the other nodes of the status group say, by name; nodes of the original say nothing
+     * @param now milliseconds on a monotonic clock
+     * @param others the verdicts of the other nodes in the status group, by name; pmxcfs nodes publish none
      */
     record Sight(long now, EngineState engine, Map<String, Opinion> others) {}
 
@@ -68,19 +75,19 @@ final class ReloadTrial {
     private Phase phase = Phase.ASKING;
     private long since;
     private long lostSince = NEVER;
-    /** {@link EngineState#loads} when the cluster was to reload; negative before. */
+    /** The value of {@link EngineState#loads} when the reload was requested; negative before that. */
     private int loadsAtReload = -1;
 
     private boolean notRead;
 
     /**
-     * One that begins.
+     * Starts a trial.
      *
-     * @param before what the machine had until now
-     * @param reloads whether this node has the cluster reload
-     * @param loadsBefore {@link EngineState#loads} when the machine got the file
-     * @param quorateBefore if not, quorum cannot be lost
-     * @param graceSeconds so long a ring may take to form anew
+     * @param before the previous local file
+     * @param reloads whether this node makes the cluster reload
+     * @param loadsBefore {@link EngineState#loads} when the file was installed
+     * @param quorateBefore whether the ring was quorate; if not, quorum cannot be lost
+     * @param graceSeconds the time that a ring may take to form again
      */
     ReloadTrial(
             Candidate candidate,
@@ -103,7 +110,7 @@ final class ReloadTrial {
         return candidate;
     }
 
-    /** What the machine had until then, which its engine runs with unless it has reloaded. */
+    /** Returns the previous local file, which corosync runs with unless it has reloaded. */
     Candidate before() {
         return before;
     }
@@ -120,22 +127,22 @@ final class ReloadTrial {
         return phase == Phase.OVER;
     }
 
-    /** Whether the machine has the file from before again. */
+    /** Returns whether the previous file has been restored. */
     boolean isReverted() {
         return phase == Phase.REVERTED;
     }
 
-    /** Whether the cluster was to reload it. */
+    /** Returns whether the time for the cluster's reload has come. */
     boolean hasReloaded() {
         return phase != Phase.ASKING;
     }
 
-    /** Whether the engine has reloaded for it, and runs with something else. */
+    /** Returns whether corosync has reloaded for this file but runs with another one. */
     boolean isNotRead() {
         return notRead;
     }
 
-    /** Nodes that say something, but not yet what they think of this one. */
+    /** Returns the nodes that publish verdicts but have none on this file yet. */
     List<String> silent(Map<String, Opinion> others) {
         return others.entrySet().stream()
                 .filter(each -> !each.getValue().isOf(candidate))
@@ -144,7 +151,7 @@ final class ReloadTrial {
                 .toList();
     }
 
-    /** What is to be done now. To be asked about once a second, or more often. */
+    /** Returns the action to take now. It must be called at least about once a second. */
     Step observe(Sight seen) {
         return switch (phase) {
             case ASKING -> asking(seen);
@@ -165,8 +172,9 @@ final class ReloadTrial {
     }
 
     /**
-     * A text with the version of the one before is loaded if the engine has read its file since: one that came from a leader's tree when the node
-     * joined nobody has reloaded.
+     * Returns whether corosync runs with the new file. A file with the same version as the previous one counts as
+     * loaded only if corosync has read its file since, because no node reloads a file that came from a leader's tree
+     * when this node joined.
      */
     boolean isLoaded(EngineState engine) {
         boolean changesVersion = candidate.version() != before.version();
@@ -206,7 +214,7 @@ final class ReloadTrial {
             return Step.SAY_NOT_READ;
         }
         if (!engine.connected() || engine.quorate()) {
-            // An engine that was away needs its time to find the others.
+            // A corosync that was down needs time to find the other nodes.
             lostSince = NEVER;
             if (watchedEnough) {
                 return over(engine.connected() && isLoaded(engine) ? Step.KEEP : Step.LEAVE);
@@ -237,7 +245,7 @@ final class ReloadTrial {
         if (engine.connected() && Opinion.isKept(seen.others(), candidate)) {
             return over(Step.TAKE_AGAIN);
         }
-        // By then the others know whether they keep it.
+        // By then the other nodes know whether they keep the file.
         return seen.now() - since >= WATCH_MILLIS + graceMillis ? over(Step.LEAVE) : Step.WAIT;
     }
 

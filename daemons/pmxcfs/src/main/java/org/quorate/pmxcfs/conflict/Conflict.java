@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 
 /**
- * A path at which a kept tree and the current tree differ in existence, type or content.
+ * A path at which a saved tree and the current tree differ in existence, type or content.
  *
- * @param path from the root, without a leading slash
- * @param kept the entry of the kept tree, or null if it has none
+ * @param path relative to the root, without a leading slash
+ * @param kept the entry of the saved tree, or null if it has none
  * @param current the entry of the current tree, or null if it has none
  * @param keptEdit what the losing side did to the path after the common version
  * @param currentEdit what the winning side did to it, before or after the merge
@@ -30,8 +30,9 @@ public record Conflict(
     }
 
     /**
-     * Whether a restore without paths includes it. That never reverts a change of the winning side. It never writes corosync.conf
-     * either, because every node would reload a file that was edited for a node on its own.
+     * Returns whether a restore without paths includes this path. Such a restore never reverts a change of the winning
+     * side. It never writes corosync.conf either, because every node would reload a file that was edited for an
+     * isolated node.
      */
     public boolean isRestoredByDefault() {
         return currentEdit == Edit.UNCHANGED && !path.equals("corosync.conf");
@@ -45,7 +46,7 @@ public record Conflict(
         return current != null && current.isDirectory();
     }
 
-    /** The path with a trailing slash if it is a directory in each tree that has it. */
+    /** Returns the path, with a trailing slash if it is a directory in each tree that has it. */
     public String shownPath() {
         return (kept == null || isKeptDirectory()) && (current == null || isCurrentDirectory()) ? path + "/" : path;
     }

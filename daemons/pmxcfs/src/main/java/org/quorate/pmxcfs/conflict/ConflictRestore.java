@@ -15,7 +15,7 @@ import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.RefusedException;
 
-/** Makes chosen paths of the running tree equal to a kept tree, by ordinary writes. An instance runs once. */
+/** Restores chosen paths of the running tree from a saved tree, by ordinary writes. An instance runs once. */
 final class ConflictRestore {
     private final PathIndex kept;
     private final PathIndex current;
@@ -26,7 +26,11 @@ final class ConflictRestore {
     private final Set<String> removed = new HashSet<>();
     private final List<String> skipped = new ArrayList<>();
 
-    /** @param progress gets a line for each change, as soon as it is made */
+    /**
+     * Prepares a restore.
+     *
+     * @param progress receives a line for each change, as soon as it is made
+     */
     ConflictRestore(PathIndex kept, PathIndex current, FileSystemClient client, Consumer<String> progress) {
         this.kept = kept;
         this.current = current;
@@ -122,7 +126,7 @@ final class ConflictRestore {
         } else {
             String guest = kept.sameGuestElsewhere(path);
             if (guest != null) {
-                skip(path, "the kept tree has this guest at '" + guest + "'. To move it there, name both paths");
+                skip(path, "the saved copy has this guest at '" + guest + "'. To move it there, name both paths");
                 return false;
             }
             if (!isAsCompared(path, conflict.current())) {

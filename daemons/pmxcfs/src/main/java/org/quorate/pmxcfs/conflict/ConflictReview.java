@@ -14,7 +14,7 @@ import org.quorate.pmxcfs.control.TreeSnapshot;
 import org.quorate.pmxcfs.store.ChangeHistory;
 import org.quorate.pmxcfs.store.ConflictFile;
 
-/** A kept tree, compared with the current tree at one moment. Both are in memory. */
+/** The comparison of a tree that was saved at a merge with a snapshot of the current tree. Both are in memory. */
 public final class ConflictReview {
     private final ConflictFile file;
     private final PathIndex kept;
@@ -86,7 +86,8 @@ public final class ConflictReview {
         if (within.isEmpty()) {
             throw new RefusedException(
                     Errno.ENOENT.number(),
-                    "'" + path + "': the trees do not differ there. Give paths as 'quorate fs conflicts' lists them."
+                    "'" + path
+                            + "': the saved copy does not differ at this path. Give paths as 'quorate fs conflicts' lists them."
                             + " Nothing was changed.");
         }
         return within.stream()

@@ -26,7 +26,11 @@ final class MergeHistory {
     private final Set<String> removedAfterMerge = new HashSet<>();
     private final boolean isComplete;
 
-    /** @param log all records that are left, oldest first */
+    /**
+     * Analyzes the log.
+     *
+     * @param log all records that are left, oldest first
+     */
     MergeHistory(List<ChangeRecord> log, Entry keptRoot, long commonVersion) {
         this.commonVersion = commonVersion;
         TreeVersion kept = TreeVersion.of(keptRoot);
@@ -85,7 +89,7 @@ final class MergeHistory {
                     .forEach(entry ->
                             earliestPaths.put(entry.inode(), Objects.requireNonNullElseGet(entry.from(), entry::path)));
             unread = version - 1;
-            // One exchange of states stands for all the changes that the node had missed.
+            // One state exchange stands for all the changes that the node had missed.
             maySkip = change.isExchange();
         }
         earliestPaths.forEach((inode, path) -> {
@@ -109,18 +113,24 @@ final class MergeHistory {
         return Long.compareUnsigned(version, commonVersion) <= 0;
     }
 
-    /** Whether the log has every change of the losing side. If not, a false answer of the other methods proves nothing. */
+    /**
+     * Returns whether the log has every change of the losing side. If not, a false result of the other methods proves
+     * nothing.
+     */
     boolean isComplete() {
         return isComplete;
     }
 
-    /** Whether this node had exactly this version of the entry at some time before the merge. */
+    /** Returns whether this node had exactly this version of the entry at some time before the merge. */
     boolean hadBeforeMerge(Entry entry) {
         return seenBeforeMerge.contains(
                 new EntryVersion(entry.inode(), entry.version(), entry.writer(), entry.mtime()));
     }
 
-    /** Whether the losing side changed, replaced, moved or deleted an entry that was at this path in the common version. */
+    /**
+     * Returns whether the losing side changed, replaced, moved or deleted an entry that was at this path in the common
+     * version.
+     */
     boolean wasCommon(String path) {
         return commonPaths.contains(path);
     }
@@ -132,7 +142,10 @@ final class MergeHistory {
         return vmid == null ? null : commonGuests.get(vmid);
     }
 
-    /** Whether the cluster removed an entry from this path after the merge, for example one that had already been restored. */
+    /**
+     * Returns whether the cluster removed an entry from this path after the merge, for example one that had already
+     * been restored.
+     */
     boolean wasRemovedAfterMerge(String path) {
         return removedAfterMerge.contains(path);
     }

@@ -19,7 +19,11 @@ final class PathIndex {
     private final Map<String, Entry> byPath = new HashMap<>();
     private final Map<Long, String> guests = new HashMap<>();
 
-    /** @param entries of a whole tree, the root first */
+    /**
+     * Indexes a tree.
+     *
+     * @param entries all entries of the tree, the root first
+     */
     PathIndex(List<Entry> entries) {
         root = entries.getFirst();
         List<Entry> belowRoot = entries.subList(1, entries.size());

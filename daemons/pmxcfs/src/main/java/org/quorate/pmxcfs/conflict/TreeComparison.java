@@ -151,7 +151,10 @@ final class TreeComparison {
         };
     }
 
-    /** Whether the losing side moved the entry here, while the winning side changed, moved or deleted it at its old path. */
+    /**
+     * Returns whether the losing side moved the entry here, while the winning side changed, moved or deleted it at its
+     * old path.
+     */
     private boolean winnerChangedOrigin(String path, Entry ours) {
         String guest = history.commonPathOfGuest(path);
         if (guest == null && isAbove(ours.inode(), commonVersion)) {

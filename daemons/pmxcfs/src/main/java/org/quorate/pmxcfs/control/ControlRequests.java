@@ -23,7 +23,7 @@ import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.ResolvedFiles;
 import org.quorate.pmxcfs.store.ChangeHistory;
 
-/** What tools may ask for, one method each. Any thread. */
+/** Handles the requests that tools send over the control socket. Any thread may call it. */
 final class ControlRequests {
     private final FileService service;
     private final MountedFiles mounted;
@@ -37,7 +37,7 @@ final class ControlRequests {
         this.database = database;
     }
 
-    /** Asks for {@link #snapshot}. */
+    /** The request word for {@link #snapshot}. */
     static final String SNAPSHOT = "snapshot";
 
     Frame answer(Frame request) {
@@ -60,7 +60,10 @@ final class ControlRequests {
             case "members" -> text(view -> view.status().membersText(view.quorate()));
             case "state" -> text(ControlRequests::state);
             case "database" -> Frame.answer(database.toAbsolutePath().toString().getBytes(UTF_8));
-            default -> Frame.refusal(Errno.ENOSYS.number(), "this pmxcfs does not know '" + request.word() + "'");
+            default ->
+                Frame.refusal(
+                        Errno.ENOSYS.number(),
+                        "the running pmxcfs does not support the request '" + request.word() + "'");
         };
     }
 
@@ -72,7 +75,9 @@ final class ControlRequests {
         return Frame.answer(SurrogateEscape.encode(service.ask(question)));
     }
 
-    /** All that is there at one moment: its report and the number of entries, then an entry each. */
+    /**
+     * Returns a snapshot of the tree: one frame with its report and the number of entries, then one frame per entry.
+     */
     Iterator<Frame> snapshot() {
         List<Entry> entries = new ArrayList<>();
         String report = service.ask(view -> {
@@ -99,7 +104,9 @@ final class ControlRequests {
         List<Listing.Line> of(Tree tree, TreePath path, Entry at);
     }
 
-    /** As on the mount, what is hidden by a link or generated file of its name is not shown. */
+    /**
+     * Lists a path. As on the mount, an entry that is hidden by a link or generated file of the same name is omitted.
+     */
     private Frame list(TreePath asked, Lines lines) {
         TreePath path = files.follow(asked);
         Optional<List<Listing.Line>> found = service.ask(
@@ -118,7 +125,7 @@ final class ControlRequests {
         };
     }
 
-    /** The journal is read beside the thread that writes it. */
+    /** Returns the versions of a path. The write-ahead log is read concurrently with the thread that writes it. */
     private Frame history(TreePath path) {
         try {
             ChangeHistory history = ChangeHistory.read(database);
@@ -141,7 +148,7 @@ final class ControlRequests {
     }
 
     private static Frame unreadable(IOException e) {
-        return Frame.refusal(Errno.EIO.number(), "the journal cannot be read: " + e.getMessage());
+        return Frame.refusal(Errno.EIO.number(), "cannot read the write-ahead log: " + e.getMessage());
     }
 
     private Optional<Entry> present(TreePath path) {
@@ -161,7 +168,7 @@ final class ControlRequests {
         if (errno == Errno.EIO && mounted.isFixed(path(path))) {
             return Frame.refusal(
                     errno.number(),
-                    "'" + path + "': generated: only .debug can be written, with 0 or 1 and the line's end");
+                    "'" + path + "': generated files are read-only, except .debug, which accepts 0 or 1 and a newline");
         }
         return refusal(errno, path);
     }
@@ -172,20 +179,20 @@ final class ControlRequests {
 
     private static String reason(Errno errno) {
         return switch (errno) {
-            case EPERM -> "the node lost its quorum while it was being done";
-            case ENOENT -> "not there";
-            case EIO -> "the data base cannot be written; see the log";
-            case EACCES -> "not permitted: this node is not quorate, or the rules of locks and names forbid it";
-            case EBUSY -> "nobody knows whether it was done: the cluster did not answer in time";
-            case EEXIST -> "there already";
+            case EPERM -> "the node lost quorum during the operation";
+            case ENOENT -> "no such file or directory";
+            case EIO -> "the database cannot be written; see the log";
+            case EACCES -> "not permitted: this node is not quorate, or the rules for locks and names forbid it";
+            case EBUSY -> "the outcome is unknown: the cluster did not respond in time";
+            case EEXIST -> "already exists";
             case ENOTDIR -> "not a directory";
-            case EISDIR -> "a directory";
-            case EINVAL -> "not possible";
+            case EISDIR -> "is a directory";
+            case EINVAL -> "invalid argument";
             case EFBIG -> "larger than 1 MiB";
             case ENOSPC -> "the file system is full: see df";
-            case ENAMETOOLONG -> "a name has at most 1024 bytes, and a path 4095";
-            case ENOSYS -> "not known";
-            case ENOTEMPTY -> "not empty";
+            case ENAMETOOLONG -> "too long: the limit is 1024 bytes for a name and 4095 for a path";
+            case ENOSYS -> "not supported";
+            case ENOTEMPTY -> "directory not empty";
         };
     }
 }

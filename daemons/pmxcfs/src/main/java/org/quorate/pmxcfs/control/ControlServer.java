@@ -25,9 +25,9 @@ import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 
-/** Answers tools, of this process's user only, each in a thread of its own. */
+/** Serves the control socket. Only this process's user may connect, and each connection gets its own thread. */
 public final class ControlServer implements AutoCloseable {
-    /** At a time; more wait. */
+    /** The maximum number of concurrent connections. Further clients wait. */
     private static final int TOOLS = 32;
 
     private final Path socket;
@@ -44,11 +44,11 @@ public final class ControlServer implements AutoCloseable {
     }
 
     /**
-     * Listens at a socket, which is replaced if a process has left one.
+     * Listens on a socket, replacing any that an earlier process has left.
      *
-     * @param files of the service's tree, as a mount shows them
-     * @param database beside which the journal is
-     * @throws IOException if it cannot be made
+     * @param files the service's tree, as a mount shows it
+     * @param database the database, next to which the write-ahead log is
+     * @throws IOException if the socket cannot be created
      */
     public static ControlServer at(Path socket, FileService service, MountedFiles files, Path database, LogSink log)
             throws IOException {
@@ -75,7 +75,10 @@ public final class ControlServer implements AutoCloseable {
             }
         } catch (IOException closed) {
             if (listener.isOpen()) {
-                log.log(Domain.MAIN, Level.ERROR, "tools are not answered any more: " + closed.getMessage());
+                log.log(
+                        Domain.MAIN,
+                        Level.ERROR,
+                        "the control socket no longer accepts connections: " + closed.getMessage());
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
@@ -93,9 +96,9 @@ public final class ControlServer implements AutoCloseable {
                 }
             }
         } catch (EOFException done) {
-            // the tool has what it wanted
+            // The client has closed the connection.
         } catch (IOException broken) {
-            log.log(Domain.MAIN, Level.DEBUG, "a tool's connection ended: " + broken.getMessage());
+            log.log(Domain.MAIN, Level.DEBUG, "a connection to the control socket ended: " + broken.getMessage());
         } finally {
             free.release();
         }
@@ -109,7 +112,7 @@ public final class ControlServer implements AutoCloseable {
         } catch (ServiceStoppedException ending) {
             return one(Frame.refusal(Errno.EIO.number(), String.valueOf(ending.getMessage())));
         } catch (NumberFormatException malformed) {
-            return one(Frame.refusal(Errno.EINVAL.number(), "no number: " + malformed.getMessage()));
+            return one(Frame.refusal(Errno.EINVAL.number(), "not a number: " + malformed.getMessage()));
         }
     }
 

@@ -20,7 +20,7 @@ import org.quorate.clusterfs.message.EntryBody;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 
-/** A running file system, for tools. One thread. */
+/** The client of a running file system's control socket. It is confined to one thread. */
 public final class FileSystemClient implements AutoCloseable {
     private final SocketChannel channel;
     private final DataInputStream in;
@@ -33,9 +33,9 @@ public final class FileSystemClient implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects to the socket.
      *
-     * @throws IOException if nothing answers there
+     * @throws IOException if no process is listening there
      */
     public static FileSystemClient connect(Path socket) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -61,22 +61,22 @@ public final class FileSystemClient implements AutoCloseable {
         return answer;
     }
 
-    /** What is in a directory; of a file, the file itself. */
+    /** Lists the entries of a directory; for a file, the file itself. */
     public List<Listing.Line> list(String path) throws IOException, RefusedException {
         return Listing.decode(ask(Frame.request("list", path)));
     }
 
-    /** All below a directory, each directory before what is in it. */
+    /** Lists everything below a directory, each directory before its entries. */
     public List<Listing.Line> tree(String path) throws IOException, RefusedException {
         return Listing.decode(ask(Frame.request("tree", path)));
     }
 
-    /** A file's content. */
+    /** Returns a file's content. */
     public byte[] read(String path) throws IOException, RefusedException {
         return ask(Frame.request("read", path));
     }
 
-    /** Makes or replaces a file as a whole. */
+    /** Creates or replaces a file atomically. */
     public void put(String path, byte[] content) throws IOException, RefusedException {
         if (content.length > Frame.LARGEST_REQUEST) {
             throw new RefusedException(Errno.EFBIG.number(), "'%s': larger than 1 MiB".formatted(path));
@@ -84,7 +84,7 @@ public final class FileSystemClient implements AutoCloseable {
         byte[] _ = ask(Frame.request(content, "put", path));
     }
 
-    /** Makes a directory; below {@code priv/lock}, takes a lock. */
+    /** Creates a directory. Below {@code priv/lock}, that takes a lock. */
     public void makeDirectory(String path) throws IOException, RefusedException {
         byte[] _ = ask(Frame.request("mkdir", path));
     }
@@ -99,35 +99,35 @@ public final class FileSystemClient implements AutoCloseable {
         byte[] _ = ask(Frame.request("rename", from, to));
     }
 
-    /** Sets a time of change, in seconds since 1970; 0 asks for the removal of an expired lock. */
+    /** Sets the modification time, in seconds since 1970. The value 0 requests the removal of an expired lock. */
     public void setTime(String path, long seconds) throws IOException, RefusedException {
         byte[] _ = ask(Frame.request("time", path, Long.toString(seconds)));
     }
 
     /**
-     * The newest entries of the cluster log as JSON.
+     * Returns the newest entries of the cluster log as JSON.
      *
-     * @param user whose entries alone are shown; all if empty
+     * @param user only this user's entries are shown; all entries if empty
      */
     public String log(int most, String user) throws IOException, RefusedException {
         return SurrogateEscape.decode(ask(Frame.request("log", Integer.toString(most), user)));
     }
 
-    /** Versions of a path, oldest first, as far as they are kept. */
+    /** Returns the retained versions of a path, oldest first. */
     public List<PathHistory.Version> history(String path) throws IOException, RefusedException {
         return HistoryLines.decode(ask(Frame.request("history", path)));
     }
 
     /**
-     * A file's content at a version of the tree.
+     * Returns a file's content at a version of the tree.
      *
-     * @throws RefusedException if there was none, or it is not kept: the message says which
+     * @throws RefusedException if the file did not exist or its content is no longer kept; the message says which
      */
     public byte[] content(String path, long version) throws IOException, RefusedException {
         return ask(Frame.request("content", path, Long.toUnsignedString(version)));
     }
 
-    /** Text of {@code .members}. */
+    /** Returns the content of {@code .members}. */
     public String members() throws IOException, RefusedException {
         return SurrogateEscape.decode(ask(Frame.request("members")));
     }
@@ -141,12 +141,12 @@ public final class FileSystemClient implements AutoCloseable {
         return Path.of(new String(ask(Frame.request("database")), UTF_8));
     }
 
-    /** How the tree is; reads all of it. */
+    /** Returns the tree's version, size and checksum. The server reads the whole tree for it. */
     public TreeReport state() throws IOException, RefusedException {
         return TreeReport.parse(new String(ask(Frame.request("state")), UTF_8));
     }
 
-    /** Everything, as it is at one moment. */
+    /** Returns a consistent snapshot of the whole tree. */
     public TreeSnapshot snapshot() throws IOException, RefusedException {
         Frame.request(ControlRequests.SNAPSHOT).write(out);
         Frame first = answer();
@@ -157,7 +157,7 @@ public final class FileSystemClient implements AutoCloseable {
                 entries.add(EntryBody.decode(answer().data()).orThrow());
             }
         } catch (IllegalArgumentException malformed) {
-            throw new IOException("an answer is not understood: " + malformed.getMessage(), malformed);
+            throw new IOException("malformed response: " + malformed.getMessage(), malformed);
         }
         return new TreeSnapshot(TreeReport.parse(new String(first.data(), UTF_8)), entries);
     }
@@ -167,7 +167,7 @@ public final class FileSystemClient implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            // nothing is lost with it
+            // No data is lost if closing fails.
         }
     }
 }

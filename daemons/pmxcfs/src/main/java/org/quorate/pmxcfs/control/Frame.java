@@ -7,22 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What goes over the socket, in either direction: a word and a number, texts, bytes.
+ * A request or response on the control socket. It consists of a word, a number, texts and bytes.
  *
  * <pre>
  * u8 1   UTF word   i32 number   u8 count, UTF each   i32 length, bytes
  * </pre>
  *
- * @param word what is asked, or why it was refused
- * @param number 0, or of an answer the error number
+ * @param word the name of the request, or the reason for a refusal
+ * @param number the errno of a refusal; otherwise 0
  * @param texts at most 255
- * @param data not to be changed afterwards
+ * @param data must not be modified afterwards
  */
 record Frame(String word, int number, List<String> texts, byte[] data) {
     private static final int VERSION = 1;
     private static final int MOST_TEXTS = 255;
 
-    /** Of a whole tree's listing; a request carries a file at most. */
+    /** The maximum size of a response, which may list a whole tree. A request carries at most one file. */
     static final int LARGEST_ANSWER = 1 << 28;
 
     static final int LARGEST_REQUEST = 1 << 21;
@@ -62,11 +62,11 @@ record Frame(String word, int number, List<String> texts, byte[] data) {
         out.flush();
     }
 
-    /** The next one; fails if it is of another version or too large. */
+    /** Reads the next frame, and fails if it has another protocol version or is too large. */
     static Frame read(DataInputStream in, int largest) throws IOException {
         int version = in.readUnsignedByte();
         if (version != VERSION) {
-            throw new IOException("the other side speaks version " + version + " of this protocol, not " + VERSION);
+            throw new IOException("the peer uses version " + version + " of the control protocol, not " + VERSION);
         }
         String word = in.readUTF();
         int number = in.readInt();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.quorate.clusterfs.journal.PathHistory.Kind;
 import org.quorate.clusterfs.journal.PathHistory.Version;
 
-/** Versions of a path as they go over the socket. */
+/** Encodes and decodes the versions of a path for the control socket. */
 final class HistoryLines {
     private HistoryLines() {}
 
@@ -57,7 +57,7 @@ final class HistoryLines {
         try {
             return Kind.valueOf(name);
         } catch (IllegalArgumentException newer) {
-            throw new IOException("not understood: " + name, newer);
+            throw new IOException("unknown kind of change: " + name, newer);
         }
     }
 }

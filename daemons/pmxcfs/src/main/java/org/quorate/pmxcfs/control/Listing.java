@@ -12,22 +12,22 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Entries of a tree as tools show them. */
+/** Builds the directory listings that tools show. */
 public final class Listing {
     private Listing() {}
 
     /**
-     * An entry.
+     * One entry of a listing.
      *
-     * @param path from the root, without a slash in front
+     * @param path relative to the root, without a leading slash
      * @param size in bytes
      * @param mtime seconds since 1970
-     * @param version of the tree at its last change, unsigned
-     * @param writer node id of who made that, unsigned; 0 for a node by itself
+     * @param version the tree's version at the entry's last change, unsigned
+     * @param writer the ID of the node that made that change, unsigned; 0 for a node in local mode
      */
     public record Line(String path, boolean isDirectory, int size, long mtime, long version, int writer) {}
 
-    /** What is in a directory; of a file, the file itself. */
+    /** Lists the entries of a directory; for a file, the file itself. */
     public static List<Line> of(Tree tree, TreePath path, Entry at) {
         if (!at.isDirectory()) {
             return List.of(line(path, at));
@@ -37,7 +37,7 @@ public final class Listing {
                 .toList();
     }
 
-    /** All below a directory, each directory before what is in it. */
+    /** Lists everything below a directory, each directory before its entries. */
     public static List<Line> below(Tree tree, TreePath path, Entry at) {
         List<Line> lines = new ArrayList<>();
         for (Entry entry : tree.list(at)) {

@@ -8,29 +8,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Errno;
 
-/** Holds one of the cluster's locks (spec 60 §2.6) as the original's clients do. */
+/** Holds a cluster-wide lock (spec 60 §2.6) in the same way as the clients of pmxcfs. */
 public final class LockHolder {
-    /** A third of the time after which others may take a lock that is not renewed. */
+    /** The renewal interval: a third of the time after which others may take a lock that is not renewed. */
     public static final Duration RENEWAL = Duration.ofSeconds(40);
 
     private static final String LOCKS = "priv/lock";
     private static final int RETRY_MILLIS = 200;
 
-    /** No tree has it while there is a lock. */
+    /** The version that stands for a missing lock. No tree that holds a lock has this version. */
     private static final long NOT_THERE = 0;
 
     private final FileSystemClient client;
     private final String path;
     private final Duration renewal;
     private final Consumer<String> warnings;
-    /** The lock's version when it was known to be ours. */
+    /** The lock's version when it was last known to be held by this object. */
     private long held;
 
     /**
-     * Takes nothing yet.
+     * Creates the holder without taking the lock.
      *
-     * @param renewal time between two renewals
-     * @param warnings told what goes wrong while the command runs, which is not ended by it
+     * @param renewal the time between two renewals
+     * @param warnings receives problems that occur while the command runs; they do not stop the command
      */
     public LockHolder(FileSystemClient client, String name, Duration renewal, Consumer<String> warnings) {
         this.client = client;
@@ -39,7 +39,10 @@ public final class LockHolder {
         this.warnings = warnings;
     }
 
-    /** Takes it; false if another has held it all the time. An expired one is asked to go. */
+    /**
+     * Takes the lock. Returns false if another holder kept it for the whole time. The removal of an expired lock is
+     * requested.
+     */
     public boolean take(int seconds) throws IOException, RefusedException, InterruptedException {
         makeIfMissing("priv");
         makeIfMissing(LOCKS);
@@ -94,14 +97,17 @@ public final class LockHolder {
         try {
             client.setTime(path, 0);
         } catch (RefusedException asked) {
-            // Refused by the rules whether it goes or not, and gone already is as well.
+            // The request gets EACCES whether or not the lock is removed, and a lock that is already gone is fine too.
             if (asked.errno() != Errno.EACCES.number() && asked.errno() != Errno.ENOENT.number()) {
                 throw asked;
             }
         }
     }
 
-    /** Runs a command with this process's streams, then gives the lock back if it is still ours; the command's status. */
+    /**
+     * Runs a command with this process's streams, releases the lock if it is still held, and returns the command's exit
+     * status.
+     */
     public int runAndRelease(List<String> command) throws IOException, RefusedException, InterruptedException {
         try {
             Process process = started(command);
@@ -114,23 +120,24 @@ public final class LockHolder {
         }
     }
 
-    /** A command that was begun is not left alone because of it: it may be renewed the next time. */
+    /** Renews the lock. A failure does not abandon the running command, because the next renewal may succeed. */
     private void renew() {
         try {
             Listing.Line ours = lock().filter(line -> line.version() == held).orElse(null);
             if (ours != null) {
                 long now = System.currentTimeMillis() / 1000;
                 client.setTime(path, now);
-                // it may have been removed since, and taken by another
+                // The lock may have been removed since, and taken by another holder.
                 held = lock().filter(line -> line.mtime() == now && line.writer() == ours.writer())
                         .map(Listing.Line::version)
                         .orElse(held);
             } else {
-                warnings.accept("lock '" + path + "' was lost while the command runs: another may have taken it");
+                warnings.accept("lock '" + path
+                        + "' was lost while the command was running: another process may have taken it");
             }
         } catch (RefusedException | IOException failed) {
-            warnings.accept(
-                    "lock '" + path + "' could not be renewed, in 120 s another may take it: " + failed.getMessage());
+            warnings.accept("lock '" + path + "' could not be renewed, and another process may take it after 120 s: "
+                    + failed.getMessage());
         }
     }
 
@@ -138,7 +145,7 @@ public final class LockHolder {
         if (version() == held) {
             client.remove(path);
         } else {
-            warnings.accept("lock '" + path + "' is not ours any more and was left as it is");
+            warnings.accept("lock '" + path + "' is no longer held by this process, so it was not released");
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.quorate.pmxcfs.control;
 
-/** The file system answered, and refused. */
+/** Thrown if the file system rejects a request. */
 public final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class RefusedException extends Exception {
         this.errno = errno;
     }
 
-    /** Linux's error number. */
+    /** Returns the Linux error number. */
     public int errno() {
         return errno;
     }

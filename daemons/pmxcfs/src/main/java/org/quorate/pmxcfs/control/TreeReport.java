@@ -3,13 +3,13 @@ package org.quorate.pmxcfs.control;
 import java.io.IOException;
 
 /**
- * A tree in numbers; two nodes of a version have the same checksum.
+ * A summary of a tree. Two nodes with the same version have the same checksum.
  *
- * @param quorate whether it may be changed
- * @param version of the tree, unsigned
- * @param entries files and directories, the root counted
- * @param bytes of all files
- * @param checksum of everything, 64 digits
+ * @param quorate whether the tree may be changed
+ * @param version the version of the tree, unsigned
+ * @param entries the number of files and directories, including the root
+ * @param bytes the total size of all files
+ * @param checksum the checksum of the whole tree, as 64 hexadecimal digits
  */
 public record TreeReport(boolean quorate, long version, int entries, long bytes, String checksum) {
     private static final int FIELDS = 5;
@@ -17,7 +17,7 @@ public record TreeReport(boolean quorate, long version, int entries, long bytes,
     static TreeReport parse(String text) throws IOException {
         String[] fields = text.split(" ");
         if (fields.length != FIELDS) {
-            throw new IOException("not understood: " + text);
+            throw new IOException("malformed response: " + text);
         }
         return new TreeReport(
                 fields[0].equals("quorate"),

@@ -4,17 +4,17 @@ import java.util.List;
 import org.quorate.clusterfs.tree.Entry;
 
 /**
- * A whole tree at one moment.
+ * A consistent snapshot of a whole tree.
  *
- * @param report on the same moment
- * @param entries all, the root too, ascending by inode
+ * @param report the summary at the same moment
+ * @param entries all entries, including the root, in ascending order of inode
  */
 public record TreeSnapshot(TreeReport report, List<Entry> entries) {
     public TreeSnapshot {
         entries = List.copyOf(entries);
     }
 
-    /** The root, whose version is the tree's. */
+    /** Returns the root, whose version is that of the tree. */
     public Entry root() {
         return entries.getFirst();
     }

@@ -7,13 +7,13 @@ import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.Usage;
 
 /**
- * What stat(2) shows of a file, with uid 0 and the group of the mount (spec 60 §6.3).
+ * The attributes that stat(2) shows for a file, besides uid 0 and the mount's group (spec 60 §6.3).
  *
- * @param mode type and permission bits
- * @param links 2 for a directory, else 1
+ * @param mode the type and permission bits
+ * @param links 2 for a directory, otherwise 1
  * @param size in bytes
- * @param blocks in units of 4096 bytes, as the original shows them, where others have 512
- * @param seconds since 1970, of all three times
+ * @param blocks in units of 4096 bytes as in pmxcfs, where other file systems use 512
+ * @param seconds all three timestamps, in seconds since 1970
  */
 public record Attributes(int mode, int links, long size, long blocks, long seconds) {
     private static final int TYPE = 0170000;
@@ -21,12 +21,12 @@ public record Attributes(int mode, int links, long size, long blocks, long secon
     private static final int FILE = 0100000;
     private static final int LINK = 0120000;
 
-    /** Whether it is of a directory. */
+    /** Returns whether these are the attributes of a directory. */
     public boolean isDirectory() {
         return (mode & TYPE) == DIRECTORY;
     }
 
-    /** The same of a file that is open and has no name any more. */
+    /** Returns these attributes for a file that is open but has been unlinked. */
     public Attributes unlinked() {
         return new Attributes(mode, 0, size, blocks, seconds);
     }

@@ -1,8 +1,10 @@
 package org.quorate.pmxcfs.files;
 
-/** Whether debug lines are logged, as {@code .debug} shows and changes it (spec 60 §6.6). Any thread may ask and set. */
+/**
+ * The switch for debug logging, which {@code .debug} shows and changes (spec 60 §6.6). Any thread may read and set it.
+ */
 public interface DebugSwitch {
-    /** Never on. */
+    /** A switch that is always off. */
     DebugSwitch NONE = new DebugSwitch() {
         @Override
         public boolean isOn() {
@@ -11,13 +13,13 @@ public interface DebugSwitch {
 
         @Override
         public void set(boolean on) {
-            // nothing is logged
+            // Nothing is logged.
         }
     };
 
-    /** Whether they are. */
+    /** Returns whether debug lines are logged. */
     boolean isOn();
 
-    /** Logs them from now on, or not, and says so if that is a change. */
+    /** Turns debug logging on or off, and logs the change if there is one. */
     void set(boolean on);
 }

@@ -8,25 +8,25 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeWatcher;
 
-/** The file system as any thread may use it; calls wait unless they say otherwise. */
+/** The thread-safe interface to the file system. Calls block unless they say otherwise. */
 public interface FileService {
-    /** What the thread that owns everything shows to a question. Not to be kept when the question is answered. */
+    /** The owner thread's state, as a query sees it. It must not be retained after the query returns. */
     interface View {
-        /** The tree. */
+        /** Returns the tree. */
         Tree tree();
 
-        /** What is known of the nodes. */
+        /** Returns the status of the nodes. */
         NodeStatus status();
 
-        /** Whether the tree may be changed. */
+        /** Returns whether the tree may be changed. */
         boolean quorate();
 
-        /** Seconds by a clock that only goes forward. */
+        /** Returns the seconds on a monotonic clock. */
         long elapsed();
     }
 
     /**
-     * Asks something.
+     * Runs a query.
      *
      * @param question runs in the thread that owns the tree
      * @throws ServiceStoppedException if that thread has ended
@@ -34,57 +34,62 @@ public interface FileService {
     <T> T ask(Function<View, T> question);
 
     /**
-     * Changes the tree, here and on all nodes; returns when that is done or refused.
+     * Changes the tree on this node and all others, and returns when the change is applied or rejected.
      *
      * @throws ServiceStoppedException if the thread that owns the tree has ended
      */
     Result await(Intent intent);
 
-    /** As {@link #await}. */
+    /** Applies an operation, like {@link #await}. */
     default Result change(Operation operation) {
         return await(Intent.to(operation));
     }
 
     /**
-     * Runs a task that has the tree for itself, and whose questions are answered at once. Never waits: if the tree is free the task runs
-     * in the calling thread, which nobody may interrupt, else later. One thread's tasks keep their order.
+     * Runs a task with exclusive access to the tree, so that its queries are answered at once. The call never blocks.
+     * If the tree is free, the task runs in the calling thread, which must not be interrupted; otherwise it runs later.
+     * The tasks of one thread keep their order.
      *
      * @throws ServiceStoppedException if the thread that owns the tree has ended
      */
     void takeTurn(Runnable task);
 
     /**
-     * Begins a change from within {@link #takeTurn}, without waiting for a disk or for the watcher.
+     * Begins a change from within {@link #takeTurn}, without waiting for the disk or for the watcher.
      *
-     * @param caller told the result while it has the tree for itself; its next change must be in a turn of its own
+     * @param caller receives the result while it has exclusive access to the tree; it must begin its next change in a
+     *     separate task
      */
     void begin(Intent intent, Consumer<Result> caller);
 
-    /** From within {@link #takeTurn}: has the watcher told before entries change, and when quorum has changed the modes of all. */
+    /**
+     * Sets the watcher, from within {@link #takeTurn}. It is notified before entries change, and when a quorum change
+     * has altered all modes.
+     */
     void watch(TreeWatcher watcher);
 
     /**
-     * Has all changes that are done on the disk of this node; may take a while.
+     * Syncs all completed changes to this node's disk, which may take a while.
      *
-     * @return whether they are there
+     * @return whether that succeeded
      */
     boolean sync();
 
     /**
-     * Sets a key of this node, here and, without waiting for it, on all nodes.
+     * Sets a status key of this node, and sends it to all nodes without waiting.
      *
-     * @param key one character for each byte, at most 255
-     * @param value empty to remove it; not to be changed afterwards
-     * @return whether the value is one that the key may have
-     * @throws ServiceStoppedException if the thread that owns everything has ended
+     * @param key one character per byte, at most 255
+     * @param value empty to remove the key; must not be modified afterwards
+     * @return whether the value is valid for the key
+     * @throws ServiceStoppedException if the owner thread has ended
      */
     boolean setKey(String key, byte[] value);
 
     /**
-     * Adds a line to the log of the cluster, here and, without waiting for it, on all nodes.
+     * Adds a line to the cluster log, and sends it to all nodes without waiting.
      *
-     * @param pid of the client
-     * @throws ServiceStoppedException if the thread that owns everything has ended
+     * @param pid the client's pid
+     * @throws ServiceStoppedException if the owner thread has ended
      */
     void log(LogLine line, int pid);
 }

@@ -5,10 +5,10 @@ import java.util.function.Function;
 import org.quorate.clusterfs.status.NodeStatus;
 
 /**
- * A file at the top whose text is made when it is looked at (spec 60 §6.5).
+ * A top-level file whose content is generated on access (spec 60 §6.5).
  *
- * @param permissions mode bits
- * @param text makes it
+ * @param permissions the mode bits
+ * @param text generates the content
  */
 record GeneratedFile(int permissions, Function<FileService.View, String> text) {
     static final String DEBUG = ".debug";

@@ -6,23 +6,26 @@ import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 
-/** A caller's change that has not begun; {@link FileService} carries it out, with or without waiting. */
+/**
+ * A change that a caller has requested but that has not begun. {@link FileService} carries it out, with or without
+ * waiting.
+ */
 @FunctionalInterface
 public interface Intent {
-    /** Begins it; the caller is told the result now or later. */
+    /** Begins the change. The caller receives the result now or later. */
     void carryOut(Writing writing, Consumer<Result> caller);
 
-    /** To do the operation. */
+    /** Returns a change that performs the operation. */
     static Intent to(Operation operation) {
         return (writing, caller) -> writing.change(operation, caller);
     }
 
-    /** One whose result is known already. */
+    /** Returns a change whose result is already known. */
     static Intent answered(Result result) {
         return (writing, caller) -> caller.accept(result);
     }
 
-    /** One that is refused already. */
+    /** Returns a change that is already rejected. */
     static Intent refused(Errno errno) {
         return answered(Result.refused(errno));
     }

@@ -1,9 +1,10 @@
 package org.quorate.pmxcfs.files;
 
 /**
- * What a client has the log of the cluster take (spec 60 §5.4). Texts are UTF-8 by convention only, and not to be changed afterwards.
+ * A line that a client submits to the cluster log (spec 60 §5.4). The texts are UTF-8 by convention only, and must not
+ * be modified afterwards.
  *
- * @param priority syslog's, 0..7
- * @param ident who did it
+ * @param priority the syslog priority, 0..7
+ * @param ident the acting user
  */
 public record LogLine(int priority, byte[] ident, byte[] tag, byte[] message) {}

@@ -20,9 +20,10 @@ import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.Usage;
 
 /**
- * The calls of a mount (spec 60 §6). At the top, links and generated files hide entries of the same names. Any thread may call.
+ * Implements the file operations of the mount (spec 60 §6). At the top level, links and generated files hide entries of
+ * the same names. Any thread may call it.
  *
- * <p>Paths are relative to the mount, without a slash in front; the empty one is the mount itself.
+ * <p>Paths are relative to the mount and have no leading slash. The empty path is the mount itself.
  */
 public final class MountedFiles {
     private static final byte[] DEBUG_ON = {'1', '\n'};
@@ -30,7 +31,7 @@ public final class MountedFiles {
 
     private static final TreePath COROSYNC_CONF = TreePath.of("corosync.conf");
 
-    /** The largest offset that travels: the field has 32 bits, and every node refuses what is above 1 MiB anyway. */
+    /** The largest offset that is sent. The field has 32 bits, and every node rejects offsets above 1 MiB anyway. */
     private static final long LARGEST_OFFSET = Integer.MAX_VALUE;
 
     private final FileService service;
@@ -41,25 +42,26 @@ public final class MountedFiles {
     private final Map<String, String> links;
     private final Map<String, GeneratedFile> generated;
 
-    /** As of the last look at each generated file: reading goes on in one text. */
+    /** The content of each generated file as of its last lookup, so that consecutive reads see the same text. */
     private final Map<String, byte[]> texts = new ConcurrentHashMap<>();
 
     /**
-     * The files of a node.
+     * Creates the files of a node in local mode.
      *
-     * @param node its name, to whose directory the links lead
-     * @param owner of all files
+     * @param node the node's name, to whose directory the links point
+     * @param owner the owner of all files
      */
     public MountedFiles(FileService service, String node, Owner owner, DebugSwitch debug) {
         this(service, node, owner, debug, () -> {});
     }
 
     /**
-     * The files of a node of a cluster.
+     * Creates the files of a cluster node.
      *
-     * @param node its name, to whose directory the links lead
-     * @param owner of all files
-     * @param engine waits for the cluster engine to run with a {@code corosync.conf} that a caller has just put in place; a bounded time
+     * @param node the node's name, to whose directory the links point
+     * @param owner the owner of all files
+     * @param engine waits for a bounded time until corosync runs with a {@code corosync.conf} that a caller has just
+     *     renamed into place
      */
     public MountedFiles(FileService service, String node, Owner owner, DebugSwitch debug, Runnable engine) {
         this.service = service;
@@ -76,17 +78,17 @@ public final class MountedFiles {
         this.generated = GeneratedFile.all(debug);
     }
 
-    /** Where intents are carried out. */
+    /** Returns the service that carries out changes. */
     public FileService service() {
         return service;
     }
 
-    /** Of all files. */
+    /** Returns the owner of all files. */
     public Owner owner() {
         return owner;
     }
 
-    /** Name of the node. */
+    /** Returns the node's name. */
     String node() {
         return node;
     }
@@ -95,23 +97,26 @@ public final class MountedFiles {
         return path.toString();
     }
 
-    /** Whether the path begins with a link or generated file, which hide entries of the same names. */
+    /** Returns whether the path begins with a link or generated file, which hides an entry of the same name. */
     public boolean isFixed(TreePath path) {
         String first = text(path).split("/", 2)[0];
         return links.containsKey(first) || generated.containsKey(first);
     }
 
-    /** Whether the text of this file is made when it is looked at. */
+    /** Returns whether this file's content is generated on access. */
     public boolean isGenerated(TreePath path) {
         return generated.containsKey(text(path));
     }
 
-    /** Whether the path is the mount itself or begins with a link or generated file: nothing there can be made, moved or removed. */
+    /**
+     * Returns whether the path is the mount itself or begins with a link or generated file. Nothing there can be
+     * created, moved or removed.
+     */
     private boolean isImmovable(TreePath path) {
         return path.equals(TreePath.ROOT) || isFixed(path);
     }
 
-    /** What stat(2) shows, or null if nothing is there. */
+    /** Returns what stat(2) shows, or null if the path does not exist. */
     public @Nullable Attributes attributes(TreePath path) {
         if (path.equals(TreePath.ROOT)) {
             return Attributes.ofMountRoot();
@@ -133,7 +138,7 @@ public final class MountedFiles {
         return shown.orElse(null);
     }
 
-    /** What stat(2) shows of an entry that was at this path. */
+    /** Returns what stat(2) shows for an entry that was at this path. */
     public Attributes attributes(TreePath path, Entry entry) {
         return service.ask(view -> Attributes.ofEntry(path, entry, view.quorate()));
     }
@@ -144,12 +149,12 @@ public final class MountedFiles {
         return text;
     }
 
-    /** Where a link at the top leads, or null for what is none. */
+    /** Returns the target of a top-level link, or null if the path is not such a link. */
     public @Nullable String target(TreePath path) {
         return links.get(text(path));
     }
 
-    /** Names in a directory, without {@code .} and {@code ..}; null if it is none. */
+    /** Returns the names in a directory, without {@code .} and {@code ..}, or null if the path is not a directory. */
     public @Nullable List<FileName> list(TreePath path) {
         boolean top = path.equals(TreePath.ROOT);
         if (isFixed(path)) {
@@ -172,7 +177,7 @@ public final class MountedFiles {
         return names;
     }
 
-    /** What the tree has at a path that nothing hides; null for the mount itself. */
+    /** Returns the tree's entry at a path, or null if there is none, if it is hidden, or for the mount itself. */
     public @Nullable Entry entry(TreePath path) {
         return isImmovable(path)
                 ? null
@@ -180,7 +185,10 @@ public final class MountedFiles {
                         .orElse(null);
     }
 
-    /** Up to {@code count} bytes from an offset on, empty behind the end; null if no file is there. */
+    /**
+     * Reads up to {@code count} bytes at an offset. Returns an empty array beyond the end, and null if there is no such
+     * file.
+     */
     public byte @Nullable [] read(TreePath path, long offset, int count) {
         int from = (int) Math.min(offset, LARGEST_OFFSET);
         GeneratedFile file = generated.get(text(path));
@@ -211,15 +219,15 @@ public final class MountedFiles {
     }
 
     /**
-     * Writes behind a file's end, wherever other nodes have brought it meanwhile.
+     * Appends at the file's current end, even if other nodes have moved it in the meantime.
      *
-     * @param offset where the caller takes the end to be; counts for generated files
+     * @param offset where the caller believes the end to be; used only for generated files
      */
     public Intent append(TreePath path, long offset, byte[] data) {
         return isFixed(path) ? write(path, offset, data) : (writing, caller) -> writing.append(path, data, caller);
     }
 
-    /** Without quorum nothing is looked at before that is said. */
+    /** Rejects an oversized request. A lack of quorum is reported before any other error. */
     private static void refuseByLimit(Writing writing, Consumer<Result> caller) {
         caller.accept(Result.refused(writing.isQuorate() ? Errno.EFBIG : Errno.EACCES));
     }
@@ -249,12 +257,12 @@ public final class MountedFiles {
                 : Intent.to(Operation.Write.truncateTo(path, (int) size));
     }
 
-    /** Makes an empty file. */
+    /** Creates an empty file. */
     public Intent create(TreePath path) {
         return movable(new Operation.Create(path));
     }
 
-    /** Makes a directory; below {@code priv/lock}, takes a lock. */
+    /** Creates a directory. Below {@code priv/lock}, that takes a lock. */
     public Intent makeDirectory(TreePath path) {
         return movable(new Operation.MakeDirectory(path));
     }
@@ -264,17 +272,17 @@ public final class MountedFiles {
         return movable(new Operation.Delete(path));
     }
 
-    /** Moves a file or an empty directory. Its caller is to be held up by {@link #awaitEffect} afterwards. */
+    /** Moves a file or an empty directory. The caller must then wait in {@link #awaitEffect}. */
     public Intent rename(TreePath from, TreePath to) {
         return isImmovable(to) ? Intent.refused(Errno.EACCES) : movable(new Operation.Rename(from, to));
     }
 
-    /** Whether {@link #awaitEffect} has something to wait for. */
+    /** Returns whether {@link #awaitEffect} has something to wait for. */
     public static boolean takesEffectLater(TreePath to) {
         return to.equals(COROSYNC_CONF);
     }
 
-    /** Waits until a file that was renamed to this path is in force; a bounded time. */
+    /** Waits for a bounded time until a file that was renamed to this path has taken effect. */
     public void awaitEffect(TreePath to) {
         if (takesEffectLater(to)) {
             engine.run();
@@ -286,24 +294,24 @@ public final class MountedFiles {
     }
 
     /**
-     * Sets the time of change; renews a lock, or asks for its removal if it is 0.
+     * Sets the modification time. That renews a lock, or requests its removal if the time is 0.
      *
-     * @param seconds since 1970, of which 32 bits count
+     * @param seconds seconds since 1970, truncated to 32 bits
      */
     public Intent setTime(TreePath path, long seconds) {
         return movable(new Operation.SetMtime(path, (int) seconds));
     }
 
     /**
-     * The answer to chmod(2), which changes nothing.
+     * Returns the result of chmod(2), which changes nothing.
      *
-     * @param mode of which the bits 07777 count
+     * @param mode only the bits 07777 are used
      */
     public Result changeMode(TreePath path, int mode) {
         return new Result(Permissions.chmod(path, mode & 07777), 0);
     }
 
-    /** The answer to chown(2), which changes nothing; -1 leaves an id as it is. */
+    /** Returns the result of chown(2), which changes nothing. An ID of -1 means unchanged. */
     public Result changeOwner(TreePath path, int uid, int gid) {
         if (uid == Owner.ROOT && owner.user() != Owner.ROOT) {
             return Result.refused(Errno.EPERM);
@@ -311,12 +319,12 @@ public final class MountedFiles {
         return new Result(Permissions.chown(uid == owner.user() ? Owner.ROOT : uid, gid, owner.group()), 0);
     }
 
-    /** The answer to fsync(2): what is done is on the disk of this node then. */
+    /** Implements fsync(2): all completed changes are on this node's disk afterwards. */
     public Result sync() {
         return service.sync() ? Result.OK : Result.refused(Errno.EIO);
     }
 
-    /** How full the tree is. */
+    /** Returns the space that the tree uses. */
     public Usage usage() {
         return service.ask(view -> view.tree().usage());
     }

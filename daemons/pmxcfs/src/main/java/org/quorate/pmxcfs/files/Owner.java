@@ -1,12 +1,12 @@
 package org.quorate.pmxcfs.files;
 
 /**
- * Whose all files are shown to be: root's, or those of the user without privileges who mounts for himself.
+ * The owner that all files show: root, or the unprivileged user who mounted the file system.
  *
- * @param user uid
- * @param group gid
+ * @param user the uid
+ * @param group the gid
  */
 public record Owner(int user, int group) {
-    /** Uid of root. */
+    /** The uid of root. */
     public static final int ROOT = 0;
 }

@@ -10,8 +10,8 @@ import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.Usage;
 
 /**
- * Path resolution as Linux does it (path_resolution(7)) before it asks a mount for anything: name by name, through the links at the top, with
- * {@code .}, {@code ..}, double and trailing slashes. The mount itself is its own parent.
+ * Resolves a path as Linux does before it calls a mount (path_resolution(7)): name by name, through the top-level
+ * links, with {@code .}, {@code ..}, and double and trailing slashes. The mount itself is its own parent.
  */
 final class PathWalk {
     private static final String THIS = ".";
@@ -23,17 +23,17 @@ final class PathWalk {
         this.files = files;
     }
 
-    /** Where a path leads. */
+    /** The result of resolving a path. */
     sealed interface Outcome {
-        /** Why it leads nowhere: something before the last name. */
+        /** A component before the last name could not be resolved. */
         record Lost(Errno errno) implements Outcome {}
 
         /**
-         * In a directory that is there.
+         * The path lies in an existing directory.
          *
-         * @param there what is at the path, if anything is
-         * @param last the name it ends with, which may be {@code .} or {@code ..}; empty for the mount itself
-         * @param isToBeDirectory there was a slash behind it
+         * @param there the attributes of the entry at the path, if there is one
+         * @param last the last name, which may be {@code .} or {@code ..}; empty for the mount itself
+         * @param isToBeDirectory whether the path had a trailing slash
          */
         record Place(TreePath path, @Nullable Attributes there, String last, boolean isToBeDirectory)
                 implements Outcome {
@@ -48,9 +48,9 @@ final class PathWalk {
     }
 
     /**
-     * Walks.
+     * Resolves a path.
      *
-     * @param follow whether a link that is the last name is followed
+     * @param follow whether to follow a link that is the last name
      */
     Outcome walk(TreePath path, boolean follow) {
         Deque<FileName> names = new ArrayDeque<>(path.names());
@@ -85,7 +85,10 @@ final class PathWalk {
         return new Outcome.Place(at, there, last, slash);
     }
 
-    /** Links are at the top, so what they lead to begins there, too. */
+    /**
+     * Returns the components of a link's target. Links exist only at the top level, so the target is relative to the
+     * root.
+     */
     private List<FileName> targetNames(TreePath path) {
         String target = files.target(path);
         return target == null ? List.of() : TreePath.of(target).names();

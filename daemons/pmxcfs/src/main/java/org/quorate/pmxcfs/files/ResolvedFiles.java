@@ -11,14 +11,15 @@ import org.quorate.pmxcfs.files.PathWalk.Outcome.Lost;
 import org.quorate.pmxcfs.files.PathWalk.Outcome.Place;
 
 /**
- * The files of a mount for callers without a kernel in between: paths are walked, and what is there is looked at before an operation is
- * asked for, so that both give the same answers (spec 60 §6). Any thread may call.
+ * Offers the files of the mount to callers that bypass the kernel. It resolves paths and checks the existing entries
+ * before each operation, as the kernel does, so that both routes give the same results (spec 60 §6). Any thread may
+ * call it.
  */
 public final class ResolvedFiles {
-    /** As the mount cuts writes: each piece is a message to all nodes. */
+    /** The size into which writes are split, as on the mount. Each piece is one message to all nodes. */
     private static final int PIECE = 128 * 1024;
 
-    /** Of a file that is being written, before it takes its place. */
+    /** The name prefix of the temporary file that is written and then renamed into place. */
     private static final String NEW = ".quorate-put-";
 
     private static final int LONGEST_NEW_NAME = 255;
@@ -27,10 +28,14 @@ public final class ResolvedFiles {
     private final FileService service;
     private final PathWalk paths;
 
-    /** One at a time for a path: they write the same file beside it. */
+    /** The locks that serialize puts to one path, which share a temporary file. */
     private final Object[] puts = new Object[16];
 
-    /** @param service of the same tree */
+    /**
+     * Creates the view.
+     *
+     * @param service the service of the same tree
+     */
     public ResolvedFiles(MountedFiles files, FileService service) {
         this.files = files;
         this.service = service;
@@ -38,26 +43,26 @@ public final class ResolvedFiles {
         Arrays.setAll(puts, each -> new Object());
     }
 
-    /** What there is to read. */
+    /** The result of reading a file. */
     public sealed interface Reading {
-        /** All that is in a file. */
+        /** The whole content of the file. */
         record Content(byte[] bytes) implements Reading {}
 
-        /** Why it cannot be read. */
+        /** The reason why the file cannot be read. */
         record Refused(Errno errno) implements Reading {}
     }
 
-    /** Where a path leads in the tree: behind a link, without {@code ..}. Itself, if it leads nowhere. */
+    /** Resolves links and {@code ..} in a path. A path that cannot be resolved is returned unchanged. */
     public TreePath follow(TreePath path) {
         return paths.walk(path, true) instanceof Place place ? place.path() : path;
     }
 
-    /** Why nothing is there, if nothing is. */
+    /** Returns the error for a path that does not exist. */
     public Errno reasonOfAbsence(TreePath path) {
         return paths.walk(path, true) instanceof Lost(Errno errno) ? errno : Errno.ENOENT;
     }
 
-    /** A file's content, or the text of a generated one. */
+    /** Reads a regular or generated file. */
     public Reading read(TreePath path) {
         return switch (paths.walk(path, true)) {
             case Lost(Errno errno) -> new Reading.Refused(errno);
@@ -71,7 +76,7 @@ public final class ResolvedFiles {
         };
     }
 
-    /** Makes a directory; below {@code priv/lock}, takes a lock. */
+    /** Creates a directory. Below {@code priv/lock}, that takes a lock. */
     public Result makeDirectory(TreePath path) {
         return switch (paths.walk(path, false)) {
             case Lost(Errno errno) -> Result.refused(errno);
@@ -140,9 +145,9 @@ public final class ResolvedFiles {
     }
 
     /**
-     * Sets the time of change; renews a lock, or asks for its removal if it is 0.
+     * Sets the modification time. That renews a lock, or requests its removal if the time is 0.
      *
-     * @param seconds since 1970
+     * @param seconds seconds since 1970
      */
     public Result setTime(TreePath path, long seconds) {
         return switch (paths.walk(path, true)) {
@@ -153,7 +158,7 @@ public final class ResolvedFiles {
         };
     }
 
-    /** Makes or replaces a file as a whole: nobody ever sees a part of it. */
+    /** Creates or replaces a file atomically, so that no reader sees partial content. */
     public Result put(TreePath path, byte[] data) {
         return switch (paths.walk(path, true)) {
             case Lost(Errno errno) -> Result.refused(errno);
@@ -168,7 +173,10 @@ public final class ResolvedFiles {
         return truncated.isOk() && data.length > 0 ? service.await(files.write(generated, 0, data)) : truncated;
     }
 
-    /** Another file first, then in its place. One that a process has left which ended half way is used again. */
+    /**
+     * Writes a temporary file and renames it into place. A temporary file that an interrupted process has left is
+     * reused.
+     */
     private Result replace(TreePath path, byte[] data) {
         TreePath beside = path.parent().resolve(FileName.of(nameBeside(path.base())));
         synchronized (puts[Math.floorMod(beside.hashCode(), puts.length)]) {
@@ -190,7 +198,9 @@ public final class ResolvedFiles {
         }
     }
 
-    /** This node's own: others may write the same file. */
+    /**
+     * Returns the name of the temporary file. It includes the node's name, because other nodes may write the same file.
+     */
     private String nameBeside(FileName base) {
         String name = NEW + files.node() + "-" + base;
         return SurrogateEscape.encode(name).length <= LONGEST_NEW_NAME

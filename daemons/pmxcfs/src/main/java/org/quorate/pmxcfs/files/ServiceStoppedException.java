@@ -1,6 +1,6 @@
 package org.quorate.pmxcfs.files;
 
-/** The file system is being ended, or its thread has failed. */
+/** Thrown if the file system is shutting down or its owner thread has failed. */
 public final class ServiceStoppedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -11,15 +11,18 @@ import org.quorate.pmxcfs.files.Owner;
 import org.quorate.posix.Errno;
 import org.quorate.posix.file.FuseDevice;
 
-/** What is said to the kernel, in the layouts of linux/fuse.h. Any thread may call. */
+/** Sends replies and notifications to the kernel, in the layouts of linux/fuse.h. Any thread may call it. */
 final class Answers {
-    /** As large as the original's: each piece of a write is one message to all nodes. */
+    /** The maximum size of a write, as in pmxcfs. Each piece of a write is one message to all nodes. */
     static final int LARGEST_WRITE = 128 * 1024;
 
-    /** Of any message. */
+    /** The maximum size of any FUSE message, in bytes. */
     static final int MOST_BYTES = LARGEST_WRITE + 4096;
 
-    /** How long the kernel keeps names and attributes. That also bounds how long a mount whose process is dead seems alive. */
+    /**
+     * The time for which the kernel caches names and attributes. It also bounds how long a mount whose process has died
+     * seems alive.
+     */
     private static final long KEPT_SECONDS = 1;
 
     private static final int HEADER_BYTES = 16;
@@ -34,7 +37,7 @@ final class Answers {
     private static final int MAJOR = 7;
     private static final int MINOR = 31;
 
-    /** Bounds reads, too. */
+    /** The maximum number of pages per request, which also limits reads. */
     private static final short PAGES_A_REQUEST = (short) (LARGEST_WRITE / FuseDevice.pageBytes());
 
     private final FuseDevice device;
@@ -59,16 +62,20 @@ final class Answers {
         return message(request.unique(), 0, bytes);
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // allocated above
+    @SuppressWarnings("ByteBufferBackingArray") // The buffer was allocated above, so it has a backing array.
     private void send(ByteBuffer message) {
         int errno = device.write(message.array());
-        // a node that the kernel has dropped, or the end of the mount
+        // ENOENT means that the kernel has dropped the node, and ENODEV that the mount has ended.
         if (errno != 0 && errno != Errno.ENOENT && errno != Errno.ENODEV) {
-            problems.accept("the kernel refuses what the mount says: " + Errno.text(errno));
+            problems.accept("the kernel rejected a FUSE reply: " + Errno.text(errno));
         }
     }
 
-    /** @param errno positive, or 0 for an answer without content */
+    /**
+     * Replies without data.
+     *
+     * @param errno a positive error number, or 0 for success
+     */
     void error(Request request, int errno) {
         send(message(request.unique(), -errno, 0));
     }
@@ -114,7 +121,10 @@ final class Answers {
                 .putInt(0);
     }
 
-    /** The name may be kept. The attributes may not: until the kernel has made its node, they could not be called back. */
+    /**
+     * Writes a lookup result. The kernel may cache the name but not the attributes, because they could not be
+     * invalidated until the kernel has created its node.
+     */
     private ByteBuffer putEntry(ByteBuffer answer, long node, Attributes attributes) {
         answer.putLong(node).putLong(0).putLong(KEPT_SECONDS).putLong(0).putLong(0);
         return put(answer, node, attributes);
@@ -130,7 +140,11 @@ final class Answers {
                 .putInt(DIRECT_IO));
     }
 
-    /** @param cached whether reads go by the kernel's pages */
+    /**
+     * Replies to an open.
+     *
+     * @param cached whether reads use the kernel's page cache
+     */
     void opened(Request request, long handle, boolean cached) {
         send(answer(request, OPEN_BYTES).putLong(handle).putInt(cached ? KEEP_CACHE : DIRECT_IO));
     }
@@ -139,7 +153,7 @@ final class Answers {
         send(answer(request, OPEN_BYTES).putLong(handle));
     }
 
-    /** As many as fit, from the request's offset on, which counts names. */
+    /** Replies with as many names as fit, starting at the request's offset, which counts names. */
     void names(Request request, List<byte[]> names) {
         int first = Math.clamp(request.offset(), 0, names.size());
         int end = first;
@@ -173,12 +187,12 @@ final class Answers {
                 .putInt(Usage.BLOCK_SIZE));
     }
 
-    /** Never waits. */
+    /** Invalidates a node's cached attributes. The call never blocks. */
     void dropAttributes(long node) {
         send(message(0, INVALIDATE_NODE, 24).putLong(node).putLong(-1));
     }
 
-    /** Waits for pages that are being filled. */
+    /** Invalidates a node's cached pages. The call waits for pages that are being filled. */
     void dropPages(long node) {
         send(message(0, INVALIDATE_NODE, 24).putLong(node).putLong(0));
     }

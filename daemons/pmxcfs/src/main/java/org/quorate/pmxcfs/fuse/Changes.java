@@ -11,15 +11,18 @@ import org.quorate.pmxcfs.files.Intent;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.posix.Errno;
 
-/** The kernel's requests for changes. Called by whoever has the turn; none waits, each is answered by whoever learns its result. */
+/**
+ * Handles the FUSE requests that change the tree. The calling thread holds the tree's lock. No method blocks; each
+ * request is answered by the thread that learns its result.
+ */
 final class Changes {
-    /** O_APPEND of open(2). */
+    /** The flag O_APPEND of open(2). */
     private static final int APPEND = 02000;
 
     private static final int TYPE = 0170000;
     private static final int REGULAR = 0100000;
 
-    // What a request to set attributes holds.
+    // These bits say which attributes a SETATTR request sets.
     private static final int MODE = 1;
     private static final int USER = 1 << 1;
     private static final int GROUP = 1 << 2;
@@ -33,7 +36,11 @@ final class Changes {
     private final Answers answers;
     private final Executor waiting;
 
-    /** @param waiting for what may take long */
+    /**
+     * Creates the handler.
+     *
+     * @param waiting runs work that may block
+     */
     Changes(MountedFiles files, KernelNodes nodes, Questions questions, Answers answers, Executor waiting) {
         this.files = files;
         this.nodes = nodes;
@@ -42,7 +49,7 @@ final class Changes {
         this.waiting = waiting;
     }
 
-    /** A refusal is the request's answer. */
+    /** Begins a change. If it is rejected, the error is the reply to the request. */
     private void begin(Request request, Intent intent, Consumer<Result> done) {
         files.service().begin(intent, result -> {
             if (result.isOk()) {
@@ -96,7 +103,7 @@ final class Changes {
             return;
         }
         byte[] data = request.bytesAt(40, request.size());
-        // the kernel's offset is the end that it saw last
+        // The kernel's offset is only the end of the file as the kernel last saw it.
         Intent intent = (request.intAt(32) & APPEND) != 0
                 ? files.append(node.path(), request.offset(), data)
                 : files.write(node.path(), request.offset(), data);
@@ -139,7 +146,10 @@ final class Changes {
         begin(request, files.setTime(node.path(), seconds), _ -> showSet(request, node));
     }
 
-    /** Not to be kept: the kernel takes this answer even if the node was called back meanwhile. */
+    /**
+     * Replies with attributes that must not be cached, because the kernel accepts this reply even if the node was
+     * invalidated in the meantime.
+     */
     private void showSet(Request request, KernelNode node) {
         Attributes attributes = questions.present(node);
         if (attributes == null) {
@@ -162,7 +172,7 @@ final class Changes {
         });
     }
 
-    /** As with the original, a file that is open gets another name until it is closed (spec 60 §6.4). */
+    /** Renames an open file to a hidden name until it is closed, as pmxcfs does (spec 60 §6.4). */
     private void hide(Request request, KernelNode parent, KernelNode node, Runnable done) {
         FileName name = FileName.of(
                 ".fuse_hidden%016x".formatted(ThreadLocalRandom.current().nextLong()));
@@ -177,7 +187,7 @@ final class Changes {
     void removeIfHidden(KernelNode node) {
         if (node.isHidden && node.handles == 0) {
             node.isHidden = false;
-            // Without quorum it stays, and nobody is there to be told.
+            // Without quorum the file remains, and there is no caller to report that to.
             files.service().begin(files.remove(node.path()), _ -> nodes.removed(node));
         }
     }
@@ -194,7 +204,8 @@ final class Changes {
         }
         TreePath to = toParent.path().resolve(toName);
         if (target != null && !target.isDirectory) {
-            // Its readers need no hidden file, by which the name would be missing for a moment on all nodes.
+            // Readers of the replaced file need no hidden file, which would make the name disappear briefly on all
+            // nodes.
             target.last = files.entry(to);
         }
         files.service().begin(files.rename(parent.path().resolve(name), to), result -> {

@@ -7,11 +7,14 @@ import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 import org.quorate.posix.Errno;
 
-/** Sorts the kernel's requests, in the thread that reads them. It never waits: the owner of the tree may be waiting for it. */
+/**
+ * Dispatches the kernel's requests on the thread that reads them. It never blocks, because the owner thread may be
+ * waiting for it.
+ */
 final class FuseCalls {
     private static final int BIG_WRITES = 1 << 5;
 
-    /** Each read of cached pages begins with a look at whether the attributes still hold. */
+    /** With this flag, the kernel revalidates the attributes before each read of cached pages. */
     private static final int AUTO_INVAL_DATA = 1 << 12;
 
     private static final int PARALLEL_DIROPS = 1 << 18;
@@ -19,12 +22,16 @@ final class FuseCalls {
     private static final int MAX_PAGES = 1 << 22;
 
     /**
-     * Not ATOMIC_O_TRUNC: the kernel truncates in a call of its own, as the original is used. Not ASYNC_READ: the kernel would hold reads
-     * back behind others that wait for the turn, with their pages locked.
+     * The requested capabilities. ATOMIC_O_TRUNC is left out so that the kernel truncates in a separate call, as with
+     * pmxcfs. ASYNC_READ is left out because the kernel would queue reads, with their pages locked, behind others that
+     * wait for the tree's lock.
      */
     private static final int WANTED = BIG_WRITES | AUTO_INVAL_DATA | PARALLEL_DIROPS | HANDLE_KILLPRIV | MAX_PAGES;
 
-    /** Linux 5.10. Before, attributes that were on their way could outlive their invalidation. */
+    /**
+     * The protocol minor version of Linux 5.10. In older kernels, attributes in flight could outlive their
+     * invalidation.
+     */
     private static final int TRUSTED_MINOR = 32;
 
     private final MountedFiles files;
@@ -35,7 +42,11 @@ final class FuseCalls {
     private final Questions questions;
     private final Changes changes;
 
-    /** @param waiting for what may take long */
+    /**
+     * Creates the dispatcher.
+     *
+     * @param waiting runs work that may block
+     */
     FuseCalls(MountedFiles files, Answers answers, Executor waiting, Consumer<String> problems) {
         this.files = files;
         this.answers = answers;
@@ -46,7 +57,10 @@ final class FuseCalls {
         this.changes = new Changes(files, nodes, questions, answers, waiting);
     }
 
-    /** For the end of the mount, while requests are still read: calling pages back needs them answered. */
+    /**
+     * Stops invalidations before the unmount. Requests must still be read at this point, because an invalidation of
+     * pages needs them answered.
+     */
     void stopRecalling() {
         nodes.stopRecalling();
     }
@@ -61,7 +75,7 @@ final class FuseCalls {
         } catch (ServiceStoppedException stopped) {
             answers.error(request, Errno.EIO);
         } catch (RuntimeException broken) {
-            problems.accept("a call of the mount failed: " + broken);
+            problems.accept("a FUSE request failed: " + broken);
             answers.error(request, Errno.EIO);
         }
     }
@@ -71,7 +85,7 @@ final class FuseCalls {
             try {
                 work.run();
             } catch (RuntimeException broken) {
-                // It ends the file system, whose state may be half changed.
+                // Rethrowing stops the file system, whose state may be partly changed.
                 answers.error(request, Errno.EIO);
                 throw broken;
             }

@@ -14,7 +14,10 @@ import org.quorate.posix.file.FuseDevice;
 
 /** The one thread that reads a mount's requests, and so keeps them in the kernel's order. */
 final class FuseSession implements AutoCloseable {
-    /** A program's calls come in bursts, and waking a sleeping processor takes longer than answering one. */
+    /**
+     * The time to poll before sleeping. A program's calls come in bursts, and waking a sleeping CPU takes longer than
+     * answering a call.
+     */
     private static final long LINGER_NANOS = 50_000;
 
     private final FuseDevice device;
@@ -24,7 +27,7 @@ final class FuseSession implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopping;
 
-    /** A thread for each caller who waits for the disk or the cluster engine. */
+    /** Provides a thread for each caller that waits for the disk or for corosync. */
     private final ExecutorService waiting = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("caller of the mount ", 1).factory());
 
@@ -40,7 +43,7 @@ final class FuseSession implements AutoCloseable {
         return this;
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // the caller may be waiting for this very processor
+    @SuppressWarnings("ThreadPriorityCheck") // The thread yields because the caller may be waiting for this same CPU.
     private void run() {
         try {
             long lastNanos = System.nanoTime();
@@ -57,7 +60,7 @@ final class FuseSession implements AutoCloseable {
             }
         } catch (PosixException e) {
             if (e.errno() != Errno.ENODEV) {
-                problems.accept("the mount ends: " + e.getMessage());
+                problems.accept("the FUSE session has ended: " + e.getMessage());
             }
         } finally {
             if (!stopping) {
@@ -66,7 +69,7 @@ final class FuseSession implements AutoCloseable {
         }
     }
 
-    /** Whoever still uses the mount gets errors from now on. */
+    /** Ends the session. Programs that still use the mount get errors from now on. */
     @Override
     public void close() {
         calls.stopRecalling();

@@ -9,29 +9,36 @@ import org.quorate.pmxcfs.files.Attributes;
 import org.quorate.posix.Errno;
 
 /**
- * What the kernel has of one node, and how that is called back before a change (docs/internals/architecture.md). The owner of the tree may wait in
- * {@link #recall} for readers, so their requests are answered from here by the thread that reads the device.
+ * Tracks the kernel's cached copy of one node, and invalidates it before a change (docs/internals/architecture.md). The
+ * owner thread may wait for readers in {@link #recall}, so their requests are answered from here by the thread that
+ * reads the device.
  */
 final class KernelCopy {
-    /** One page is read as a whole, as the original reads any piece; of two, one could be older than the other. */
+    /**
+     * The size of the largest file that is cached. One page is read atomically, like any read in pmxcfs; with two
+     * pages, one could be older than the other.
+     */
     private static final int MOST_CACHED_BYTES = 4096;
 
-    /** For so long after a change the kernel keeps nothing: it ignores attributes that cross an invalidation, and reads by older ones. */
+    /**
+     * The time after a change during which nothing is cached, because the kernel ignores attributes that race with an
+     * invalidation and reads by older ones.
+     */
     private static final long UNREST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A change waits until readers are done or have had the file open for so long. */
+    /** A change waits until the readers are done or have had the file open for this long. */
     private static final long READER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** Only a program that has the file mapped can ask for pages again and again. */
+    /** The limit on invalidation passes. Only a program that has mapped the file can keep requesting pages. */
     private static final int MOST_PASSES = 16;
 
     private final long node;
     private final Answers answers;
 
-    /** Null unless the kernel may keep them. */
+    /** The attributes that the kernel may cache, or null. */
     private @Nullable Attributes attributes;
 
-    /** What the kernel's pages are filled from; null if it has none. */
+    /** The entry from which the kernel's pages are filled; null if it has none. */
     private @Nullable Entry content;
 
     private final List<Request> waitingFills = new ArrayList<>(0);
@@ -50,13 +57,13 @@ final class KernelCopy {
         return System.nanoTime() - changedNanos >= UNREST_NANOS;
     }
 
-    /** Answers a request for attributes with these, which the kernel may keep unless the node has just changed. */
+    /** Replies to a request for attributes. The kernel may cache them unless the node has just changed. */
     synchronized void lend(Request request, Attributes present) {
         attributes = isAtRest() ? present : null;
         answers.attributes(request, node, present, attributes != null);
     }
 
-    /** Answers a request for attributes, if they are lent already. */
+    /** Replies to a request for attributes if they are already cacheable, and returns whether it did. */
     synchronized boolean lendAgain(Request request) {
         if (attributes != null) {
             answers.attributes(request, node, attributes, true);
@@ -64,7 +71,10 @@ final class KernelCopy {
         return attributes != null;
     }
 
-    /** Counts one more who reads by the kernel's pages, if that is safe now. He gets them while a change waits for him. */
+    /**
+     * Admits a reader that uses the page cache, if that is safe now. The reader's pages are filled even while a change
+     * waits for it.
+     */
     synchronized boolean admitReader(Entry present) {
         if (attributes == null || attributes.size() > MOST_CACHED_BYTES || mayHaveOldPages) {
             return false;
@@ -82,7 +92,7 @@ final class KernelCopy {
         }
     }
 
-    /** Answers a read for pages; if it cannot, the request waits for {@link #fillFrom}. */
+    /** Replies to a page read. If that is not possible, the request waits for {@link #fillFrom}. */
     synchronized boolean fill(Request request) {
         Entry from = content;
         if (from == null) {
@@ -98,7 +108,10 @@ final class KernelCopy {
         return entry.read(Math.clamp(read.offset(), 0, Integer.MAX_VALUE), read.size());
     }
 
-    /** Answers all that wait: one that still waited in {@link #recall} would hold its page for ever. */
+    /**
+     * Replies to all waiting page reads. A read that still waited during {@link #recall} would keep its page locked
+     * forever.
+     */
     synchronized void fillFrom(@Nullable Entry present) {
         for (Request request : waitingFills) {
             if (present == null) {
@@ -111,10 +124,13 @@ final class KernelCopy {
         waitingFills.clear();
     }
 
-    /** When this returns, the kernel has nothing of the node any more. Until then everybody sees what it had. */
+    /**
+     * Invalidates the node. When this returns, the kernel has no cached data of it. Until then all readers see the old
+     * data.
+     */
     void recall() {
         if (withdrawAttributes()) {
-            // From now on read(2) begins by asking for them, and waits for the owner without holding a page.
+            // From now on read(2) first requests the attributes, and waits for the owner thread without holding a page.
             answers.dropAttributes(node);
         }
         for (int pass = 1; ; pass++) {

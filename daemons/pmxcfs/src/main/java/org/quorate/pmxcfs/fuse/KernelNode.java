@@ -8,8 +8,8 @@ import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * A name that the kernel knows by a number. As with the original, it stands for whatever is at its path, whoever has put it there. Belongs
- * to the owner of the tree, but for its final fields.
+ * A name that the kernel knows by a FUSE node ID. As in pmxcfs, it stands for whatever is at its path, whichever node
+ * put it there. Except for its final fields, it belongs to the owner thread.
  */
 final class KernelNode {
     final long id;
@@ -17,29 +17,29 @@ final class KernelNode {
     final boolean isDirectory;
     final boolean isGenerated;
 
-    /** Null for the mount itself. */
+    /** The parent directory; null for the mount itself. */
     @Nullable
     KernelNode parent;
 
     FileName name;
 
-    /** How often the kernel was told of it, less what it has forgotten. */
+    /** The kernel's lookup count: the lookups answered, minus those that it has forgotten. */
     long lookups;
 
     int handles;
     int writers;
 
-    /** The entry whose change has to be told to {@link #copy}. */
+    /** The entry whose change must invalidate {@link #copy}. */
     @Nullable
     Entry shown;
 
-    /** Its name leads to another node now. */
+    /** Whether the name now refers to another node. */
     boolean isGone;
 
-    /** Renamed in place of being removed, until nobody has it open. */
+    /** Whether the file was renamed instead of removed, because it is still open. */
     boolean isHidden;
 
-    /** From when a caller here asks to replace it: the file as it was last, for those who still read it. */
+    /** The last version of the file, kept for remaining readers once a local caller has asked to replace it. */
     @Nullable
     Entry last;
 

@@ -8,7 +8,10 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreeWatcher;
 
-/** All nodes that the kernel knows, which it forgets when it needs the memory. Belongs to the owner of the tree, but for {@link #get}. */
+/**
+ * All nodes that the kernel knows. The kernel forgets them when it needs the memory. Except for {@link #get}, the table
+ * belongs to the owner thread.
+ */
 final class KernelNodes implements TreeWatcher {
     private static final long ROOT = 1;
 
@@ -39,7 +42,7 @@ final class KernelNodes implements TreeWatcher {
         return byPlace.get(new Place(parent.id, name));
     }
 
-    /** The node of a name that the kernel is about to be told of. */
+    /** Returns the node for a name that is about to be reported to the kernel. */
     KernelNode lookUp(KernelNode parent, FileName name, boolean isDirectory, boolean isGenerated) {
         KernelNode node = at(parent, name);
         if (node == null || node.isDirectory != isDirectory) {
@@ -64,7 +67,7 @@ final class KernelNodes implements TreeWatcher {
         }
     }
 
-    /** Its name is free for another node. */
+    /** Frees a node's name for another node. */
     void removed(@Nullable KernelNode node) {
         if (node != null) {
             leavePlace(node);
@@ -78,7 +81,7 @@ final class KernelNodes implements TreeWatcher {
         }
     }
 
-    /** It takes the place of what was there. */
+    /** Moves a node, replacing the node that had the new name. */
     void moved(KernelNode node, KernelNode parent, FileName name) {
         leavePlace(node);
         removed(at(parent, name));
@@ -87,7 +90,7 @@ final class KernelNodes implements TreeWatcher {
         byPlace.put(new Place(parent.id, name), node);
     }
 
-    /** Notes which entry the kernel is told of under this node. */
+    /** Records which entry the kernel sees under this node. */
     void show(KernelNode node, @Nullable Entry entry) {
         if (node.shown != null) {
             byInode.remove(node.shown.inode(), node);
@@ -111,7 +114,7 @@ final class KernelNodes implements TreeWatcher {
         byId.values().forEach(this::recall);
     }
 
-    /** Nothing is called back from now on; returns when nothing is being called back any more. Any thread. */
+    /** Stops all invalidations, and returns when none is in progress. Any thread may call it. */
     synchronized void stopRecalling() {
         isStopped = true;
     }

@@ -19,13 +19,15 @@ import org.quorate.posix.process.Accounts;
 
 /** A directory at which the file system is mounted. */
 public final class Mount implements AutoCloseable {
-    /** Of what is hidden. */
+    /** The maximum number of hidden names that the warning about a non-empty mount point lists. */
     private static final int NAMES_SHOWN = 8;
 
     private static final Path DEVICE = Path.of("/dev/fuse");
     private static final String HELPER = "fusermount3";
 
-    /** Where distributions keep it; the name without a number belongs to the package for developers. */
+    /**
+     * The paths of libfuse in the distributions. The name without a version number belongs to the development package.
+     */
     private static final List<String> LIBRARIES = List.of(
             "/usr/lib/x86_64-linux-gnu/libfuse3.so.3",
             "/usr/lib/aarch64-linux-gnu/libfuse3.so.3",
@@ -51,7 +53,7 @@ public final class Mount implements AutoCloseable {
                 .anyMatch(place -> Files.isExecutable(Path.of(place, HELPER)));
     }
 
-    /** Why nothing can be mounted on this machine by this process, or an empty string. */
+    /** Returns why this process cannot mount anything on this machine, or an empty string if it can. */
     public static String obstacle() {
         if (LIBRARIES.stream().noneMatch(library -> Files.exists(Path.of(library)))) {
             return "libfuse 3 is not installed: install the package libfuse3-3 (or fuse3)";
@@ -60,14 +62,13 @@ public final class Mount implements AutoCloseable {
             return DEVICE + " is missing: load the kernel module fuse, or give the container the device";
         }
         if (!Files.isWritable(DEVICE)) {
-            return DEVICE + " may not be opened by this user: 'chmod 666 " + DEVICE + "'";
+            return DEVICE + " cannot be opened by this user: run 'chmod 666 " + DEVICE + "'";
         }
         if (Accounts.effectiveUser() != Owner.ROOT && !isHelperThere()) {
-            return HELPER + " is not installed, without which only root mounts: install the package fuse3";
+            return HELPER + " is not installed, and without it only root can mount: install the package fuse3";
         }
         if (Accounts.effectiveUser() != Owner.ROOT && mayGainNoPrivileges()) {
-            return HELPER
-                    + " can gain no privileges here (NoNewPrivs in /proc/self/status), without which only root mounts";
+            return HELPER + " cannot gain privileges here (NoNewPrivs in /proc/self/status), so only root can mount";
         }
         return "";
     }
@@ -76,15 +77,16 @@ public final class Mount implements AutoCloseable {
         try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
             return lines.anyMatch(line -> line.matches("NoNewPrivs:\\s*1"));
         } catch (IOException | UncheckedIOException unknown) {
-            // then the mount itself says what is in its way
+            // The mount attempt itself will then report the problem.
             return false;
         }
     }
 
     /**
-     * Mounts. What a killed process has left mounted there is taken away first; the directory is made if it is missing.
+     * Mounts the file system. A stale mount of a killed process is removed first, and the directory is created if it is
+     * missing.
      *
-     * @throws MountException if that is not possible
+     * @throws MountException if mounting is not possible
      */
     public static Mount at(Path directory, MountedFiles files, LogSink log) throws MountException {
         String obstacle = obstacle();
@@ -107,7 +109,10 @@ public final class Mount implements AutoCloseable {
         }
     }
 
-    /** Only root may let others in, unless the machine's {@code fuse.conf} has {@code user_allow_other}. */
+    /**
+     * Returns the option that admits other users. Only root may use it, unless {@code fuse.conf} has
+     * {@code user_allow_other}.
+     */
     private static String forOthers(MountedFiles files) {
         return files.owner().user() == Owner.ROOT ? "allow_other," : "";
     }
@@ -115,10 +120,7 @@ public final class Mount implements AutoCloseable {
     private static Path prepare(Path directory, LogSink log) throws MountException {
         try {
             if (takeAwayStale(directory)) {
-                log.log(
-                        Domain.MAIN,
-                        Level.NOTICE,
-                        "took away what a process that was killed left mounted at " + directory);
+                log.log(Domain.MAIN, Level.NOTICE, "removed the stale mount of a killed process at " + directory);
             }
             if (!Files.isDirectory(directory)) {
                 Files.createDirectories(
@@ -129,15 +131,19 @@ public final class Mount implements AutoCloseable {
                 log.log(
                         Domain.MAIN,
                         Level.WARNING,
-                        directory + " is not empty: what lies there is hidden below the mount, and stays: " + hidden);
+                        directory + " is not empty; the mount hides these entries but does not delete them: " + hidden);
             }
             return directory.toRealPath();
         } catch (IOException e) {
-            throw new MountException("fuse_mount error: " + directory + " cannot be mounted on: " + e.getMessage(), e);
+            throw new MountException(
+                    "fuse_mount error: " + directory + " cannot be used as the mount point: " + e.getMessage(), e);
         }
     }
 
-    /** The first names in a directory, and how many more there are; empty if there is nothing. */
+    /**
+     * Returns the first names in a directory and the number of remaining ones, or an empty string if the directory is
+     * empty.
+     */
     private static String whatIsIn(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             List<String> names = all.map(each -> each.getFileName() + (Files.isDirectory(each) ? "/" : ""))
@@ -149,9 +155,9 @@ public final class Mount implements AutoCloseable {
     }
 
     /**
-     * Takes away what a killed process has left mounted; whether there was anything.
+     * Removes the stale mount of a killed process, and returns whether there was one.
      *
-     * @throws MountException if what is mounted is alive, or stays
+     * @throws MountException if the mounted file system is alive or cannot be unmounted
      */
     public static boolean takeAwayStale(Path directory) throws IOException, MountException {
         String type = MountTable.typeAt(directory);
@@ -160,17 +166,17 @@ public final class Mount implements AutoCloseable {
         }
         if (isAnswering(directory)) {
             throw new MountException("fuse_mount error: another file system of type " + type + " is mounted at "
-                    + directory + " and works: unmount it, or choose another directory");
+                    + directory + " and is responding: unmount it, or choose another directory");
         }
         int error = unmount(directory);
         if (error != 0) {
-            throw new MountException("fuse_mount error: what a killed process left at " + directory
-                    + " cannot be unmounted (error " + error + "): 'umount -l " + directory + "'");
+            throw new MountException("fuse_mount error: the stale mount of a killed process at " + directory
+                    + " cannot be unmounted (error " + error + "): run 'umount -l " + directory + "'");
         }
         return true;
     }
 
-    /** Of a mount that answers no more; returns 0 or the error number. */
+    /** Unmounts an unresponsive mount, and returns 0 or the error number. */
     private static int unmount(Path directory) {
         int error = Unmounting.force(directory);
         if (error != 0) {
@@ -179,7 +185,7 @@ public final class Mount implements AutoCloseable {
         return error != 0 && isUnmountedByHelper(directory) ? 0 : error;
     }
 
-    /** Users without privileges unmount what is theirs by a program that has them. */
+    /** Unmounts with the privileged helper, which unprivileged users need for their own mounts. */
     private static boolean isUnmountedByHelper(Path directory) {
         try {
             Process helper = new ProcessBuilder(HELPER, "-u", "-z", "-q", directory.toString())
@@ -195,7 +201,9 @@ public final class Mount implements AutoCloseable {
         }
     }
 
-    /** Whether the file system there is alive; attributes would not tell, for the kernel keeps them. */
+    /**
+     * Returns whether the file system there is alive. Attributes would not show that, because the kernel caches them.
+     */
     private static boolean isAnswering(Path directory) {
         try {
             return Files.getFileStore(directory).getTotalSpace() >= 0;
@@ -204,26 +212,26 @@ public final class Mount implements AutoCloseable {
         }
     }
 
-    /** Where it is mounted. */
+    /** Returns the mount point. */
     public Path directory() {
         return directory;
     }
 
-    /** Whether it still is: anybody with the right may unmount it. */
+    /** Returns whether the file system is still mounted. Any sufficiently privileged user may unmount it. */
     public boolean isMounted() {
         try {
             return MountTable.typeAt(directory) != null;
         } catch (IOException e) {
-            log.log(Domain.MAIN, Level.WARNING, "the table of mounts cannot be read: " + e.getMessage());
+            log.log(Domain.MAIN, Level.WARNING, "cannot read the mount table: " + e.getMessage());
             return true;
         }
     }
 
-    /** Unmounts, also under those who use it: they get errors from then on. */
+    /** Unmounts even if the mount is in use. Its users get errors from then on. */
     @Override
     public void close() {
         session.close();
-        // what answers there now is somebody else's
+        // A file system that responds there now belongs to another process.
         int error = isMounted() && !isAnswering(directory) ? unmount(directory) : 0;
         if (error != 0) {
             log.log(Domain.MAIN, Level.WARNING, directory + " cannot be unmounted: " + Errno.text(error));

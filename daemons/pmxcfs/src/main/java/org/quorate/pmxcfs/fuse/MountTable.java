@@ -6,13 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** What is mounted on this machine, as this process sees it. */
+/** Reads the mounts of this machine, as this process sees them. */
 final class MountTable {
     private static final Path TABLE = Path.of("/proc/self/mounts");
 
     private MountTable() {}
 
-    /** Type of the file system on top of a directory, for example {@code fuse}; null if nothing is mounted there itself. */
+    /**
+     * Returns the type of the topmost file system mounted at a directory, for example {@code fuse}, or null if it is
+     * not a mount point.
+     */
     static @Nullable String typeAt(Path directory) throws IOException {
         String wanted = directory.toString();
         String type = null;
@@ -25,7 +28,7 @@ final class MountTable {
         return type;
     }
 
-    /** Blanks and the like are three octal digits behind a backslash. */
+    /** Decodes a field, in which spaces and similar characters are a backslash and three octal digits. */
     private static String unescaped(String field) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < field.length(); i++) {

@@ -16,14 +16,14 @@ import org.quorate.pmxcfs.files.Attributes;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.posix.Errno;
 
-/** The kernel's requests that change nothing. Called by whoever has the turn. */
+/** Handles the FUSE requests that change nothing. The calling thread holds the tree's lock. */
 final class Questions {
-    /** The lowest bits of a handle: it reads by the kernel's pages; it may write. */
+    /** The two lowest bits of a handle say that it reads through the page cache, and that it may write. */
     static final long CACHED = 1;
 
     static final long WRITES = 2;
 
-    /** O_ACCMODE of open(2). */
+    /** The mask O_ACCMODE of open(2). */
     private static final int ACCESS = 3;
 
     private final MountedFiles files;
@@ -31,7 +31,10 @@ final class Questions {
     private final Answers answers;
     private final StaleNames stale = new StaleNames();
 
-    /** By handle, from a read at the start on: what is read in pieces is of one moment. */
+    /**
+     * The content of each open generated file, by handle, captured by a read at offset 0 so that later reads are
+     * consistent with it.
+     */
     private final Map<Long, byte[]> texts = new HashMap<>();
 
     private final Map<Long, List<byte[]>> listings = new HashMap<>();
@@ -44,7 +47,7 @@ final class Questions {
         this.answers = answers;
     }
 
-    /** The kernel gives back what it is asked for. */
+    /** Allows caching, because this kernel honors invalidations reliably. */
     void trustKernel() {
         mayLend = true;
     }
@@ -63,7 +66,7 @@ final class Questions {
         answers.entry(request, node.id, attributes);
     }
 
-    /** Null if what the node stood for is no longer at its path. */
+    /** Returns the node's attributes, or null if the entry that it stood for is no longer at its path. */
     @Nullable
     Attributes present(KernelNode node) {
         TreePath path = node.path();
@@ -75,7 +78,10 @@ final class Questions {
         return node.isHidden ? attributes.unlinked() : attributes;
     }
 
-    /** Whether the caller has been told that the node is no more; if not, it is a replaced file that he may have. */
+    /**
+     * Fails the request if the node no longer exists, and returns whether it did. Otherwise the node is a replaced file
+     * that the caller may still use.
+     */
     boolean refuseStale(Request request, KernelNode node) {
         if (stale.isFirstTry(request, node)) {
             answers.error(request, Errno.ESTALE);
@@ -125,7 +131,11 @@ final class Questions {
         }
     }
 
-    /** @param flags of open(2) */
+    /**
+     * Creates a file handle.
+     *
+     * @param flags the flags of open(2)
+     */
     long newHandle(KernelNode node, int flags) {
         boolean writes = (flags & ACCESS) != 0;
         node.handles++;
@@ -164,7 +174,10 @@ final class Questions {
         }
     }
 
-    /** The first text is that of the last look, which opening has caused: so it has the size that was shown. */
+    /**
+     * Reads a generated file. The first read uses the text of the lookup that the open caused, so it matches the size
+     * that was reported.
+     */
     private void readGenerated(Request request, TreePath path) {
         byte[] text = texts.get(request.handle());
         if (text == null || request.offset() == 0) {

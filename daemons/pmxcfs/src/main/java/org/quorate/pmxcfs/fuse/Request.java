@@ -3,7 +3,10 @@ package org.quorate.pmxcfs.fuse;
 import java.util.Arrays;
 import org.quorate.base.wire.Endian;
 
-/** A request of the kernel. Numbers and layouts are those of linux/fuse.h, version 7.31; offsets count from behind the header. */
+/**
+ * A FUSE request from the kernel. Numbers and layouts are those of linux/fuse.h, version 7.31. Offsets are relative to
+ * the end of the header.
+ */
 final class Request {
     static final int LOOKUP = 1;
     static final int FORGET = 2;
@@ -42,7 +45,7 @@ final class Request {
         return Endian.LITTLE.getInt(bytes, 4);
     }
 
-    /** By which it is answered. */
+    /** Returns the ID that the reply must carry. */
     long unique() {
         return Endian.LITTLE.getLong(bytes, 8);
     }
@@ -51,7 +54,7 @@ final class Request {
         return Endian.LITTLE.getLong(bytes, 16);
     }
 
-    /** Id of the calling thread. */
+    /** Returns the ID of the calling thread. */
     int caller() {
         return Endian.LITTLE.getInt(bytes, 32);
     }
@@ -68,7 +71,7 @@ final class Request {
         return Arrays.copyOfRange(bytes, HEADER_BYTES + offset, HEADER_BYTES + offset + count);
     }
 
-    /** Up to its NUL. */
+    /** Returns the NUL-terminated name at an offset, without the NUL. */
     byte[] nameAt(int offset) {
         int length = 0;
         while (bytes[HEADER_BYTES + offset + length] != 0) {
@@ -77,22 +80,25 @@ final class Request {
         return bytesAt(offset, length);
     }
 
-    /** Of a read, write, listing or release. */
+    /** Returns the file handle of a read, write, listing or release. */
     long handle() {
         return longAt(0);
     }
 
-    /** Of a read, write or listing. */
+    /** Returns the offset of a read, write or listing. */
     long offset() {
         return longAt(8);
     }
 
-    /** Of a read, write or listing. */
+    /** Returns the size of a read, write or listing. */
     int size() {
         return intAt(16);
     }
 
-    /** Of a read: it fills the kernel's pages, which are locked until it is answered. A read straight into a program names its owner. */
+    /**
+     * Returns whether a read fills the kernel's pages, which stay locked until it is answered. A direct read names its
+     * lock owner instead.
+     */
     boolean fillsPages() {
         return (intAt(20) & READ_LOCKOWNER) == 0;
     }

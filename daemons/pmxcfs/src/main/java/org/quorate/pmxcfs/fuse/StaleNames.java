@@ -6,23 +6,29 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * Who has been told ESTALE. The kernel then looks the path up anew and repeats the call, but only once: so who finds the new node stale as
- * well needs another answer.
+ * Tracks the callers that have received ESTALE. The kernel then looks the path up again and repeats the call, but only
+ * once. A caller that finds the new node stale as well therefore needs a different answer.
  */
 final class StaleNames {
-    /** Of those who are between two tries at one moment. */
+    /** The maximum number of callers that are tracked between their two attempts. */
     private static final int MOST_CALLERS = 1024;
 
-    /** The end of a call does not show here, so after this time it is taken to be another one. */
+    /** The time after which a request counts as a new call, because the end of a call is not visible here. */
     static final long CALL_NANOS = 1_000_000_000;
 
-    /** @param found by the second try; null before */
+    /**
+     * One caller's retry.
+     *
+     * @param found the node that the second attempt found; null before that
+     */
     private record Retry(
             TreePath path, long sinceNanos, @Nullable KernelNode found) {}
 
     private final SequencedMap<Integer, Retry> byCaller = new LinkedHashMap<>();
 
-    /** Whether the caller has not just been told ESTALE for this node's path; if so, he is going to be. */
+    /**
+     * Returns whether the caller has not just received ESTALE for this node's path. If so, it is about to receive it.
+     */
     boolean isFirstTry(Request request, KernelNode node) {
         Retry retry = byCaller.get(request.caller());
         if (retry != null && retry.found == node && System.nanoTime() - retry.sinceNanos < CALL_NANOS) {
@@ -35,7 +41,11 @@ final class StaleNames {
         return true;
     }
 
-    /** @param found null if nothing is there */
+    /**
+     * Records the result of a caller's lookup.
+     *
+     * @param found null if the path does not exist
+     */
     void lookedUp(Request request, TreePath path, @Nullable KernelNode found) {
         Retry retry = byCaller.get(request.caller());
         if (retry != null && retry.path.equals(path)) {
@@ -47,7 +57,7 @@ final class StaleNames {
         }
     }
 
-    /** The caller's call has come to its end. */
+    /** Records that the caller's call has ended. */
     void done(Request request) {
         byCaller.remove(request.caller());
     }

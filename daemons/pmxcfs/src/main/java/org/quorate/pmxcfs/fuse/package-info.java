@@ -1,4 +1,4 @@
-/** The mount: the kernel's requests (fuse(4)), and what it may keep of the answers. */
+/** The FUSE mount: handling of the kernel's requests (fuse(4)), and control of what the kernel caches. */
 @NullMarked
 package org.quorate.pmxcfs.fuse;
 

@@ -3,18 +3,18 @@ package org.quorate.pmxcfs.ipc;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.local.PeerCredentials;
 
-/** What a client may do (spec 60 §7). */
+/** The access level of a client (spec 60 §7). */
 enum Access {
-    /** Everything: root. */
+    /** Full access, for root. */
     FULL,
-    /** Read what is not private: the group of the tree. */
+    /** Read access to everything that is not private, for the group that owns the files. */
     READ_ONLY;
 
     /**
-     * By who the client is.
+     * Returns the access level for a client's credentials.
      *
-     * @param group of all files of the tree
-     * @return null for nothing at all
+     * @param group the group of all files in the tree
+     * @return null if the client has no access
      */
     static @Nullable Access of(PeerCredentials client, int group) {
         if (client.uid() == 0 && client.gid() == 0) {

@@ -5,10 +5,10 @@ import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.tree.Errno;
 
 /**
- * What a client gets (spec 60 §7).
+ * A response to a client (spec 60 §7).
  *
- * @param error 0, or the negated number of an error, and then there are no data
- * @param data not to be changed afterwards
+ * @param error 0, or a negated errno, in which case there is no data
+ * @param data must not be modified afterwards
  */
 record Answer(int error, byte[] data) {
     private static final int HEADER_BYTES = 24;
@@ -34,12 +34,12 @@ record Answer(int error, byte[] data) {
         return new Answer(-errno, NOTHING);
     }
 
-    /** In bytes, with the header. */
+    /** Returns the length in bytes, including the header. */
     int length() {
         return HEADER_BYTES + data.length;
     }
 
-    /** As it is sent. */
+    /** Encodes the response for sending. */
     byte[] encode(int requestId) {
         byte[] message = new byte[length()];
         Endian.LITTLE.putInt(message, 0, requestId);

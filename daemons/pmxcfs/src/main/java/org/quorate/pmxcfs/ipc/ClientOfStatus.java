@@ -9,7 +9,7 @@ import org.quorate.ipc.libqb.IpcSession;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 import org.quorate.posix.Errno;
 
-/** A client that is connected: every request is answered before the next is looked at. */
+/** The session of one client of the {@code pve2} service. Each request is answered before the next one is read. */
 final class ClientOfStatus implements IpcSession {
     private static final int HEADER_BYTES = 16;
 
@@ -31,7 +31,7 @@ final class ClientOfStatus implements IpcSession {
         try {
             Answer answer = requests.answer(id, data, access, connection.peer().pid());
             if (answer.length() > connection.bufferBytes()) {
-                // without any answer the client would wait for ever
+                // Without any response the client would wait forever.
                 log.log(Domain.IPCS, Level.CRIT, "qb_ipcs_response_send: " + Errno.text(Errno.EMSGSIZE));
                 answer = Answer.refused(Errno.EMSGSIZE);
             }
@@ -43,6 +43,6 @@ final class ClientOfStatus implements IpcSession {
 
     @Override
     public void onDisconnect() {
-        // Nothing is kept for it.
+        // The session has no state to release.
     }
 }

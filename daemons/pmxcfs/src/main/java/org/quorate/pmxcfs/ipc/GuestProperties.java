@@ -7,17 +7,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds properties in configurations of guests, {@code name: value} (spec 60 §7). One character for each byte. */
+/**
+ * Finds properties of the form {@code name: value} in guest configurations (spec 60 §7). Its strings have one character
+ * per byte.
+ */
 final class GuestProperties {
     private final List<String> names;
     private final List<String> guests = new ArrayList<>();
 
-    /** What is looked for, in the order in which it is shown. */
+    /** Creates a search for these property names, which are shown in the same order. */
     GuestProperties(List<String> names) {
         this.names = List.copyOf(names);
     }
 
-    /** Adds what is found in a guest's configuration, if anything is. */
+    /** Adds the properties found in a guest's configuration, if there are any. */
     void add(long vmid, byte[] configuration) {
         Map<String, String> found = find(new String(configuration, ISO_8859_1));
         List<String> shown = names.stream()
@@ -30,8 +33,9 @@ final class GuestProperties {
     }
 
     /**
-     * The first part of the file counts, snapshots do not. Of a name that is there repeatedly the last one wins, but reading ends as
-     * soon as repetitions are as many as names are wanted: so does the original, and clients may have come to depend on it.
+     * Searches the main section of a file; snapshot sections are ignored. If a name is repeated, the last value wins,
+     * but reading stops once there are as many repetitions as requested names. pmxcfs does the same, and clients may
+     * depend on it.
      */
     private Map<String, String> find(String text) {
         Map<String, String> found = new HashMap<>();
@@ -51,7 +55,7 @@ final class GuestProperties {
         return found;
     }
 
-    /** Of nothing but white space one blank is left. */
+    /** Trims a value. A value that is only white space becomes a single space. */
     private static String trimmed(String value) {
         String trimmed = value.strip();
         return trimmed.isEmpty() ? " " : trimmed;

@@ -3,13 +3,19 @@ package org.quorate.pmxcfs.ipc;
 import java.util.Optional;
 import org.quorate.pmxcfs.files.LogLine;
 
-/** Decodes what a client has the log of the cluster take: priority, two lengths, ident, tag and message (spec 60 §7). */
+/**
+ * Decodes a client's request to add a line to the cluster log: priority, two lengths, ident, tag and message (spec 60
+ * §7).
+ */
 final class LogRequest {
     private static final int TEXTS = 3;
 
     private LogRequest() {}
 
-    /** The line, with any priority; empty if the request is broken. The message need not end with a NUL. */
+    /**
+     * Returns the line without checking its priority, or empty if the request is malformed. The message need not end
+     * with a NUL.
+     */
     static Optional<LogLine> decode(byte[] data) {
         if (data.length < TEXTS) {
             return Optional.empty();

@@ -7,27 +7,27 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.base.wire.Endian;
 
-/** Names of properties in the two requests for properties of guests (spec 60 §7). */
+/** Decodes the two requests for guest properties (spec 60 §7). */
 final class PropertyRequest {
     private static final int NAME = 4;
     private static final int NAMES = 5;
 
     private PropertyRequest() {}
 
-    /** Unsigned, 0 for all guests; empty if it is not there or no guest can have it. */
+    /** Returns the unsigned VMID, where 0 means all guests, or empty if it is missing or invalid. */
     static Optional<Long> vmid(byte[] data) {
         long vmid = data.length < NAME ? 1 : Integer.toUnsignedLong(Endian.LITTLE.getInt(data, 0));
         return vmid > 0 && vmid < 100 ? Optional.empty() : Optional.of(vmid);
     }
 
-    /** The one name; empty if there is none. */
+    /** Returns the single property name, or empty if there is none. */
     static Optional<List<String>> one(byte[] data) {
         return data.length == NAME
                 ? Optional.empty()
                 : Optional.of(List.of(new String(Texts.untilNul(data, NAME, data.length), ISO_8859_1)));
     }
 
-    /** As many names as the request says; empty if they are other ones, or such as nothing has. */
+    /** Returns the property names, or empty if their number differs from the declared count or a name is invalid. */
     static Optional<List<String>> many(byte[] data) {
         if (data.length <= NAMES + 1) {
             return Optional.empty();

@@ -22,7 +22,7 @@ import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.FileService.View;
 import org.quorate.pmxcfs.files.LogLine;
 
-/** What clients of {@code pve2} can ask (spec 60 §7). */
+/** Handles the requests of {@code pve2} clients (spec 60 §7). */
 final class Requests {
     private static final int GET_FS_VERSION = 1;
     private static final int GET_CLUSTER_INFO = 2;
@@ -53,10 +53,10 @@ final class Requests {
     }
 
     /**
-     * Answers one.
+     * Answers one request.
      *
-     * @param data behind the header; not to be changed afterwards
-     * @param pid of the client
+     * @param data the bytes after the header; must not be modified afterwards
+     * @param pid the client's pid
      */
     Answer answer(int id, byte[] data, Access access, int pid) {
         return switch (id) {
@@ -64,7 +64,7 @@ final class Requests {
             case GET_CLUSTER_INFO -> text(data, view -> view.status().membersText(view.quorate()));
             case GET_GUEST_LIST ->
                 text(data, view -> NodeStatus.guestsText(view.tree().guests()));
-            // readers expect the NUL
+            // Clients expect the trailing NUL.
             case GET_RRD_DUMP -> text(data, view -> view.status().rrdText(view.elapsed()) + "\0");
             case SET_STATUS -> setStatus(data, access);
             case GET_STATUS -> status(data);
@@ -98,7 +98,7 @@ final class Requests {
         return taken ? Answer.DONE : Answer.refused(ENOMEM);
     }
 
-    /** The last byte of the field does not count. */
+    /** Decodes a name field. Its last byte is ignored. */
     private static String name(byte[] data, int offset) {
         return SurrogateEscape.decode(Texts.untilNul(data, offset, offset + NAME_FIELD - 1));
     }
@@ -156,7 +156,9 @@ final class Requests {
         return content(path).map(Answer::of).orElse(Answer.refused(Errno.ENOENT));
     }
 
-    /** As the tree reads it: with a slash too many {@code nodes/NODE/priv} is not less private. */
+    /**
+     * Normalizes a path as the tree's lookup does, so that an extra slash cannot make {@code nodes/NODE/priv} readable.
+     */
     private static TreePath plain(TreePath asked) {
         TreePath path = TreePath.ROOT;
         for (FileName name : asked.names()) {
@@ -223,7 +225,7 @@ final class Requests {
         return Answer.of(properties.text());
     }
 
-    /** Empty, too, if there is none. */
+    /** Returns a guest's configuration, or an empty array if there is none. */
     private static byte[] configuration(Tree tree, Guest guest) {
         String path = "nodes/%s/%s/%d.conf".formatted(guest.node(), guest.type().directory(), guest.vmid());
         return content(tree, TreePath.of(path)).orElse(new byte[0]);

@@ -25,7 +25,7 @@ import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
 import org.quorate.posix.local.PeerCredentials;
 
-/** The service {@code pve2} with the thread that serves it. */
+/** Runs the IPC service {@code pve2} on its own thread. */
 public final class StatusServer implements AutoCloseable {
     private static final int READY_AT_A_TIME = 64;
     private static final long STOP_MARK = 0;
@@ -38,7 +38,8 @@ public final class StatusServer implements AutoCloseable {
     private final Consumer<Throwable> onFailure;
     private volatile boolean stopping;
 
-    @SuppressWarnings("MustBeClosedChecker") // closed by the thread, or here if there will be none
+    @SuppressWarnings(
+            "MustBeClosedChecker") // The resources are closed by the thread, or here if the constructor fails.
     private StatusServer(
             String name, @Nullable String sockets, Service service, LogSink log, Consumer<Throwable> onFailure)
             throws PosixException {
@@ -78,13 +79,13 @@ public final class StatusServer implements AutoCloseable {
     }
 
     /**
-     * Begins to serve.
+     * Starts the service.
      *
-     * @param name that clients connect to, {@code pve2}
-     * @param sockets directory in which it is found; null for the machine's names
-     * @param group of all files: its members may read
-     * @param onFailure told of an error in the service itself, after which nobody is served any more
-     * @throws PosixException if the name is taken, above all: EADDRINUSE
+     * @param name the name that clients connect to, normally {@code pve2}
+     * @param sockets the directory of the socket; null for the machine-wide socket names
+     * @param group the group of all files, whose members may read
+     * @param onFailure is notified of an internal error, after which no client is served
+     * @throws PosixException if the service cannot start, in particular with EADDRINUSE if the name is taken
      */
     public static StatusServer start(
             String name,
@@ -128,7 +129,7 @@ public final class StatusServer implements AutoCloseable {
         }
     }
 
-    /** What the protocol's own code says. */
+    /** Forwards the log lines of the libqb protocol code. */
     private record LibqbLog(LogSink sink) implements Log {
         @Override
         public boolean isEnabled(Subsystem subsystem, Level level) {
@@ -136,7 +137,7 @@ public final class StatusServer implements AutoCloseable {
         }
 
         @Override
-        @SuppressWarnings("AnnotateFormatMethod") // as in the interface
+        @SuppressWarnings("AnnotateFormatMethod") // The interface's method is not annotated either.
         public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
             sink.log(Domain.LIBQB, level, arguments.length == 0 ? template : template.formatted(arguments));
         }
@@ -166,7 +167,7 @@ public final class StatusServer implements AutoCloseable {
         server.flush(System.nanoTime());
     }
 
-    /** Disconnects all clients; returns when the thread has ended. */
+    /** Disconnects all clients, and returns when the thread has ended. */
     @Override
     public void close() {
         stopping = true;

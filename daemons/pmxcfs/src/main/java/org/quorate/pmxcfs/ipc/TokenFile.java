@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import org.quorate.clusterfs.tree.TreePath;
 
-/** The tokens by which programs are let in: a line each (spec 60 §7). */
+/** Checks API tokens against {@code priv/token.cfg}, which has one token per line (spec 60 §7). */
 final class TokenFile {
     static final TreePath PATH = TreePath.of("priv/token.cfg");
 
     private TokenFile() {}
 
-    /** Whether these bytes, ended by a NUL, can be a token. */
+    /** Returns whether these NUL-terminated bytes are a well-formed token. */
     static boolean isToken(byte[] data) {
         if (data.length < 2 || data[data.length - 1] != 0) {
             return false;
@@ -23,7 +23,7 @@ final class TokenFile {
         return true;
     }
 
-    /** Whether a whole line is this token. */
+    /** Returns whether a whole line of the file equals this token. */
     static boolean contains(byte[] file, byte[] token) {
         String line = "\n" + new String(token, 0, token.length - 1, ISO_8859_1) + "\n";
         return ("\n" + new String(file, ISO_8859_1) + "\n").contains(line);

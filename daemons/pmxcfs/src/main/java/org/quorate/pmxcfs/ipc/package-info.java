@@ -1,6 +1,6 @@
 /**
- * The service {@code pve2}, by which programs of this machine ask for files, guests and status of nodes, and set the status of this one
- * (spec 60 §7): libqb's protocol, as with the cluster engine.
+ * The IPC service {@code pve2}, through which local programs query files, guests and node status, and set this node's
+ * status (spec 60 §7). Like corosync's services, it uses libqb's protocol.
  */
 @NullMarked
 package org.quorate.pmxcfs.ipc;

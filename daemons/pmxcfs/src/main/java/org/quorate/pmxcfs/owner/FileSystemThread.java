@@ -28,11 +28,12 @@ import org.quorate.pmxcfs.files.LogLine;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 
 /**
- * The thread in which the file system lives. What it is given, it does in order; what is too much at a time, waits. While it has nothing
- * to do, others may {@linkplain #takeTurn take a turn} in its place, which spares them waking it.
+ * The owner thread of the file system. It runs its tasks in order, and submitters block while too many are queued.
+ * While it is idle, other threads may {@linkplain #takeTurn take its lock} and run their task themselves, which avoids
+ * waking it.
  */
 public final class FileSystemThread implements FileService, AutoCloseable {
-    /** More than the threads of a mount and its tools ask for at a time. */
+    /** The capacity of the queue, which exceeds what the threads of a mount and its tools submit at a time. */
     private static final int WAITING = 1024;
 
     private static final int LOOK_EVERY_MILLIS = 200;
@@ -41,13 +42,16 @@ public final class FileSystemThread implements FileService, AutoCloseable {
 
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
-    /** For the tasks of {@link #execute}. Those of {@link #takeTurn} are as many as there are callers who wait. */
+    /**
+     * Limits the queued tasks of {@link #execute}. Those of {@link #takeTurn} are bounded by the number of waiting
+     * callers.
+     */
     private final Semaphore room = new Semaphore(WAITING);
 
-    /** Tasks that were queued and are not done: nobody may overtake them. */
+    /** The number of queued tasks that have not finished. No other task may overtake them. */
     private final AtomicInteger undone = new AtomicInteger();
 
-    /** Whoever holds it is the owner. */
+    /** The tree's lock. The thread that holds it acts as the owner thread. */
     private final ReentrantLock turn = new ReentrantLock();
 
     private TreeWatcher watcher = TreeWatcher.NONE;
@@ -63,9 +67,9 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     /**
-     * A thread that does not run yet, of a tree that no disk has.
+     * Creates the thread for a tree without a disk, and does not start it.
      *
-     * @param onFailure told of an error in the file system itself, after which it does nothing any more
+     * @param onFailure is notified of an internal error, after which the file system does no more work
      */
     public FileSystemThread(
             Tree tree, NodeStatus status, Writing writing, WallClock clock, Consumer<Throwable> onFailure) {
@@ -73,10 +77,10 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     }
 
     /**
-     * A thread that does not run yet.
+     * Creates the thread without starting it.
      *
-     * @param disk has what was stored on the disk itself, and tells whether it is there; any thread calls it
-     * @param onFailure told of an error in the file system itself, after which it does nothing any more
+     * @param disk syncs the stored changes to disk and returns whether that succeeded; any thread may call it
+     * @param onFailure is notified of an internal error, after which the file system does no more work
      */
     public FileSystemThread(
             Tree tree,
@@ -93,7 +97,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("file system").unstarted(this::run);
     }
 
-    /** Begins. What was given before is done first. */
+    /** Starts the thread. Tasks that were submitted earlier run first. */
     public FileSystemThread start() {
         thread.start();
         return this;
@@ -128,7 +132,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         } catch (InterruptedException stop) {
             stopping = true;
         } finally {
-            // Nobody has a turn after this; those that wait already are told.
+            // No thread runs a task after this, and the callers that are already waiting get an error.
             own(() -> {});
             List<Runnable> left = new ArrayList<>();
             tasks.drainTo(left);
@@ -156,7 +160,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
                 watcher.changingAll();
             }
         } catch (RuntimeException | Error broken) {
-            // A dead file system is safe and a wrong one is not.
+            // A stopped file system is safe, whereas one with a wrong state is not.
             failure = broken;
             stopping = true;
             queue(() -> {});
@@ -177,7 +181,10 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         }
     }
 
-    /** As {@link #takeTurn}, for a thread that may bring any number of tasks: it waits while too much is to be done. */
+    /**
+     * Works like {@link #takeTurn}, but blocks while the queue is full. It is for threads that may submit any number of
+     * tasks.
+     */
     public void takeTurnOrWait(Runnable task) {
         if (!tryTurn(task)) {
             execute(task);
@@ -214,7 +221,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         view.tree().watch(next);
     }
 
-    /** A question or change with somebody who waits. */
+    /** A query or change whose caller waits for the result. */
     private record Task(Runnable work, CompletableFuture<?> answer, Semaphore room) implements Runnable {
         @Override
         public void run() {
@@ -223,12 +230,12 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         }
 
         void abandon() {
-            answer.completeExceptionally(new ServiceStoppedException("the file system has ended"));
+            answer.completeExceptionally(new ServiceStoppedException("the file system has stopped"));
         }
     }
 
     /**
-     * Has something done, without waiting for it; waits while too much is to be done.
+     * Submits a task without waiting for its result. The call blocks while the queue is full.
      *
      * @throws ServiceStoppedException if the thread has ended
      */
@@ -243,7 +250,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ServiceStoppedException("interrupted while handing a request over");
+            throw new ServiceStoppedException("interrupted while submitting a request");
         }
         queue(new Task(task, answer, room));
         refuseIfStopped();
@@ -251,7 +258,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
 
     private void refuseIfStopped() {
         if (stopping && !thread.isAlive()) {
-            throw new ServiceStoppedException("the file system has ended" + (failure == null ? "" : ": " + failure));
+            throw new ServiceStoppedException("the file system has stopped" + (failure == null ? "" : ": " + failure));
         }
     }
 
@@ -319,7 +326,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
                 return answer.get(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException stillBusy) {
                 if (refusing) {
-                    throw new ServiceStoppedException("the file system is being ended");
+                    throw new ServiceStoppedException("the file system is shutting down");
                 }
                 refuseIfStopped();
             } catch (InterruptedException e) {
@@ -331,12 +338,12 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         }
     }
 
-    /** The end is near: who waits for a cluster that does not answer need not wait for it. */
+    /** Fails waiting callers before a shutdown, so that they do not wait for an unresponsive cluster. */
     public void refuseCallers() {
         refusing = true;
     }
 
-    /** Does what it was given, and ends. */
+    /** Finishes the queued tasks and stops the thread. */
     @Override
     public void close() {
         stopping = true;

@@ -8,7 +8,7 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Local mode: there is no group, and this node alone is quorate (spec 60 §1.3). */
+/** Applies changes in local mode, where there is no group and this node alone is quorate (spec 60 §1.3). */
 public final class LocalWriting implements Writing {
     private static final int NO_NODE = 0;
 
@@ -38,12 +38,12 @@ public final class LocalWriting implements Writing {
 
     @Override
     public void tellOthers(int subtype, byte[] body) {
-        // There are none.
+        // There are no other nodes.
     }
 
     @Override
     public void tick() {
-        // Nothing changes by itself, but for a disk that takes changes again.
+        // The only periodic work is to check whether a failed disk accepts changes again.
         boolean _ = tree.tryStoreAgain();
     }
 }

@@ -1,10 +1,10 @@
 package org.quorate.pmxcfs.owner;
 
-/** The end of a thread that others have to see before they give back what it uses. */
+/** Waits for a thread to end, so that the caller can then release the resources that it used. */
 public final class ThreadEnd {
     private ThreadEnd() {}
 
-    /** Waits for it, however often the caller is interrupted; the caller stays interrupted then. */
+    /** Joins the thread even if the caller is interrupted. The caller's interrupt status is preserved. */
     public static void await(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {

@@ -7,16 +7,16 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Another way of writing, and what has to be done now and then for the store under it. */
+/** Wraps another {@link Writing}, and adds the periodic maintenance of the underlying store. */
 public final class UpkeepWriting implements Writing {
     private final Writing writing;
     private final LongConsumer upkeep;
     private final WallClock clock;
 
     /**
-     * Adds the upkeep of a store.
+     * Creates the wrapper.
      *
-     * @param upkeep called about once a second with the seconds of a clock that only goes forward
+     * @param upkeep is called about once a second with the seconds on a monotonic clock
      */
     public UpkeepWriting(Writing writing, LongConsumer upkeep, WallClock clock) {
         this.writing = writing;

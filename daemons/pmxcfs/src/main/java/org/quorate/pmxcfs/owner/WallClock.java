@@ -2,12 +2,12 @@ package org.quorate.pmxcfs.owner;
 
 import org.quorate.clusterfs.replication.Now;
 
-/** The time of this machine. */
+/** Supplies this machine's wall-clock and monotonic time. */
 @FunctionalInterface
 public interface WallClock {
-    /** The present time. */
+    /** Returns the current time. */
     Now now();
 
-    /** The machine's own clocks. */
+    /** The system clocks. */
     WallClock SYSTEM = () -> new Now((int) (System.currentTimeMillis() / 1000), System.nanoTime() / 1_000_000_000L);
 }

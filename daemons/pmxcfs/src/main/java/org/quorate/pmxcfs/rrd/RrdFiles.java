@@ -16,22 +16,23 @@ import org.quorate.clusterfs.rrd.RrdSample;
 import org.quorate.clusterfs.status.SampleListener;
 
 /**
- * Keeps what nodes tell of their load in files, in a thread of its own: by rrdcached while it answers, else by rrdtool. Samples come
- * from the owner's thread, which never waits: while a program hangs, they are dropped.
+ * Writes the nodes' load statistics to RRD files on its own thread, through rrdcached if that responds and otherwise
+ * through rrdtool. Samples come from the owner thread, which never blocks, so they are dropped while one of these
+ * programs hangs.
  */
 public final class RrdFiles implements SampleListener, AutoCloseable {
     private static final int WAITING = 1000;
     private static final long END_MILLIS = 1000;
 
     /**
-     * Where it is done.
+     * The locations of the files and programs.
      *
-     * @param directory of all files
-     * @param socket of rrdcached
-     * @param rrdtool the program
+     * @param directory the directory of all RRD files
+     * @param socket the socket of rrdcached
+     * @param rrdtool the rrdtool program
      */
     public record Settings(Path directory, Path socket, String rrdtool) {
-        /** Those of the machine, as the original has them. */
+        /** The machine-wide defaults, as in pmxcfs. */
         public static final Settings MACHINES =
                 new Settings(Path.of("/var/lib/rrdcached/db"), Path.of("/var/run/rrdcached.sock"), "rrdtool");
 
@@ -57,10 +58,10 @@ public final class RrdFiles implements SampleListener, AutoCloseable {
     private RrdFiles(Settings settings, LogSink log) {
         this.settings = settings;
         this.log = log;
-        this.thread = Thread.ofPlatform().daemon().name("round robin files").unstarted(this::run);
+        this.thread = Thread.ofPlatform().daemon().name("RRD writer").unstarted(this::run);
     }
 
-    /** Begins. Nothing is made before there is a sample. */
+    /** Starts the thread. No file is created before the first sample. */
     public static RrdFiles start(Settings settings, LogSink log) {
         RrdFiles files = new RrdFiles(settings, log);
         files.thread.start();
@@ -71,7 +72,7 @@ public final class RrdFiles implements SampleListener, AutoCloseable {
     public void sampled(String name, String text) {
         if (!waiting.offer(() -> keep(name, text)) && !saidThatSomeAreDropped) {
             saidThatSomeAreDropped = true;
-            log.log(Domain.STATUS, Level.NOTICE, "RRD updates are dropped: rrdcached or rrdtool does not answer");
+            log.log(Domain.STATUS, Level.NOTICE, "RRD updates are dropped: rrdcached or rrdtool is not responding");
         }
     }
 
@@ -94,7 +95,7 @@ public final class RrdFiles implements SampleListener, AutoCloseable {
         }
         Path file = settings.directory().resolve(sample.file());
         if (!sample.isWellFormed()) {
-            say("RRD update error %s: no time with values: %s".formatted(file, text));
+            say("RRD update error %s: expected a timestamp followed by values: %s".formatted(file, text));
             return;
         }
         Rrdcached daemon = connected();
@@ -117,7 +118,7 @@ public final class RrdFiles implements SampleListener, AutoCloseable {
         }
     }
 
-    /** Whether rrdcached has taken it. */
+    /** Sends a sample to rrdcached, and returns whether it was accepted. */
     private boolean keepBy(Rrdcached daemon, Path file, RrdSample sample) {
         try {
             make(daemon, file, sample);
@@ -174,7 +175,7 @@ public final class RrdFiles implements SampleListener, AutoCloseable {
             } catch (IOException none) {
                 if (!saidThatNoneIsKept) {
                     saidThatNoneIsKept = true;
-                    say("RRD files are not kept: nobody answers at %s, and %s is not installed"
+                    say("RRD files are not written: rrdcached is not listening at %s, and %s is not installed"
                             .formatted(settings.socket(), settings.rrdtool()));
                 }
             }
@@ -186,7 +187,7 @@ public final class RrdFiles implements SampleListener, AutoCloseable {
         log.log(Domain.STATUS, Level.NOTICE, text);
     }
 
-    /** Gives what waits a second. */
+    /** Stops the thread after allowing one second for the queued samples. */
     @Override
     public void close() {
         if (!waiting.offer(() -> ending = true)) {

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.rrd.RrdSample;
 
-/** A program that knows the files' format. */
+/** An external program that writes RRD files. */
 interface RrdProgram extends AutoCloseable {
     /**
-     * Makes a file, unless it is there.
+     * Creates a file unless it exists.
      *
      * @param begin seconds since 1970
-     * @return null, or why it was refused
-     * @throws IOException if the program does not answer
+     * @return null on success, or the reason for the refusal
+     * @throws IOException if the program does not respond
      */
     @Nullable
     String create(Path file, RrdSample sample, long begin) throws IOException;
@@ -20,8 +20,8 @@ interface RrdProgram extends AutoCloseable {
     /**
      * Adds values.
      *
-     * @return null, or why it was refused
-     * @throws IOException if the program does not answer
+     * @return null on success, or the reason for the refusal
+     * @throws IOException if the program does not respond
      */
     @Nullable
     String update(Path file, RrdSample sample) throws IOException;

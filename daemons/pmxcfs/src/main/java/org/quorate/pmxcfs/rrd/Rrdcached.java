@@ -17,8 +17,8 @@ import org.quorate.clusterfs.rrd.RrdFormat;
 import org.quorate.clusterfs.rrd.RrdSample;
 
 /**
- * rrdcached, by the text protocol of its socket: a line, answered by a line that begins with a number, which is the number of lines that
- * follow, or negative for an error.
+ * A client of rrdcached's text protocol. Each request is one line. The response line starts with the number of lines
+ * that follow, or with a negative number for an error.
  */
 final class Rrdcached implements RrdProgram {
     private final SocketChannel channel;
@@ -29,7 +29,7 @@ final class Rrdcached implements RrdProgram {
         this.answers = new BufferedReader(new InputStreamReader(Channels.newInputStream(channel), UTF_8));
     }
 
-    /** Connects; fails if nobody listens there. */
+    /** Connects, and fails if no process is listening on the socket. */
     static Rrdcached connect(Path socket) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -88,7 +88,7 @@ final class Rrdcached implements RrdProgram {
         try {
             channel.close();
         } catch (IOException e) {
-            // nothing is lost with it
+            // No data is lost if closing fails.
         }
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.rrd.RrdFormat;
 import org.quorate.clusterfs.rrd.RrdSample;
 
-/** {@code rrdtool -}, a process that does a line at a time and says OK or ERROR. */
+/** Drives {@code rrdtool -}, a process that runs one command per line and answers OK or ERROR. */
 final class Rrdtool implements RrdProgram {
     private final Process process;
     private final BufferedWriter lines;
@@ -23,7 +23,7 @@ final class Rrdtool implements RrdProgram {
         this.answers = process.inputReader(UTF_8);
     }
 
-    /** Starts one; fails if it is not installed. */
+    /** Starts the process, and fails if the program is not installed. */
     static Rrdtool start(String program) throws IOException {
         return new Rrdtool(
                 new ProcessBuilder(program, "-").redirectErrorStream(true).start());
@@ -51,7 +51,7 @@ final class Rrdtool implements RrdProgram {
         while (true) {
             String answer = answers.readLine();
             if (answer == null) {
-                throw new EOFException("rrdtool has ended");
+                throw new EOFException("rrdtool has exited");
             }
             if (answer.startsWith("OK ")) {
                 return null;

@@ -1,4 +1,4 @@
-/** Files of round robin data bases, kept by rrdcached or rrdtool (spec 60 §5.5). */
+/** Writes round-robin database (RRD) files through rrdcached or rrdtool (spec 60 §5.5). */
 @NullMarked
 package org.quorate.pmxcfs.rrd;
 

@@ -17,17 +17,17 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * What the journal beside a data base still tells, read once. It may be read while it is being written: the last change may be
- * missing then.
+ * Reads the earlier file versions from a database's write-ahead log, once. The log may be written at the same time, in
+ * which case the last change may be missing.
  */
 public final class ChangeHistory {
-    /** What was at a path. */
+    /** The content of a path at some version. */
     public sealed interface Answer {}
 
-    /** A file; {@code content} is not to be changed. */
+    /** A file's content, which must not be modified. */
     public record Content(byte[] content) implements Answer {}
 
-    /** Why there is no content to show, for people. */
+    /** A readable explanation of why there is no content. */
     public record Nothing(String reason) implements Answer {}
 
     private final List<Segment> segments;
@@ -36,7 +36,7 @@ public final class ChangeHistory {
         this.segments = segments;
     }
 
-    /** Reads what is beside a data base; nothing if there is no journal. What is damaged is passed over. */
+    /** Reads the write-ahead log of a database, if there is one. Damaged segments are skipped. */
     public static ChangeHistory read(Path database) throws IOException {
         List<Segment> segments = new ArrayList<>();
         for (Path each : SegmentFiles.beside(database).list()) {
@@ -51,7 +51,7 @@ public final class ChangeHistory {
                 segments.add(segment);
             }
         } catch (NoSuchFileException dropped) {
-            // the oldest goes when a new one begins
+            // The oldest segment may be deleted when a new one begins.
         }
     }
 
@@ -64,9 +64,9 @@ public final class ChangeHistory {
     }
 
     /**
-     * Versions of a path, oldest first.
+     * Returns the versions of a path, oldest first.
      *
-     * @param now what is there now; empty if nothing is
+     * @param now the current entry; empty if there is none
      */
     public List<Version> versions(TreePath path, Optional<Entry> now) {
         List<Version> versions = new ArrayList<>(PathHistory.versions(segments, path));
@@ -86,15 +86,15 @@ public final class ChangeHistory {
     }
 
     /**
-     * What a path had at a version of the tree: what the last change up to it made.
+     * Returns a path's content at a version of the tree, which is the result of its last change up to that version.
      *
      * @param version unsigned
-     * @param present looks up an inode of the present tree; null if there is none
+     * @param present looks up an inode in the current tree; returns null if there is none
      */
     public Answer content(TreePath path, long version, Optional<Entry> now, LongFunction<@Nullable Entry> present) {
         List<Version> versions = versions(path, now);
         if (versions.isEmpty()) {
-            return new Nothing("'%s': nothing is kept of it".formatted(path));
+            return new Nothing("'%s': no versions of it are kept".formatted(path));
         }
         int position = -1;
         for (int i = 0; i < versions.size(); i++) {
@@ -103,7 +103,7 @@ public final class ChangeHistory {
             }
         }
         if (position < 0) {
-            return new Nothing("'%s': its oldest version that is kept is %s"
+            return new Nothing("'%s': the oldest retained version is %s"
                     .formatted(path, Long.toUnsignedString(versions.getFirst().version())));
         }
         Version found = versions.get(position);
@@ -111,9 +111,9 @@ public final class ChangeHistory {
             return new Nothing(gone(path, found, versions.subList(0, position)));
         }
         if (found.isDirectory()) {
-            return new Nothing("'%s': a directory".formatted(path));
+            return new Nothing("'%s': is a directory".formatted(path));
         }
-        // The segments may not tell of what is there now; it is behind all that they tell then.
+        // The current version may be missing from the segments, and then comes after all versions in them.
         byte[] content = position < PathHistory.versions(segments, path).size()
                 ? PathHistory.content(segments, path, position, (inode, last) -> presentContent(present, inode, last))
                 : presentContent(present, found.inode(), found.version());
@@ -126,7 +126,7 @@ public final class ChangeHistory {
     private static String gone(TreePath path, Version gone, List<Version> before) {
         String at = Long.toUnsignedString(gone.version());
         String what = gone.kind() == PathHistory.Kind.MOVED
-                ? "went to '%s' in version %s".formatted(gone.other(), at)
+                ? "was moved to '%s' in version %s".formatted(gone.other(), at)
                 : "was deleted in version " + at;
         return "'%s': %s%s"
                 .formatted(
@@ -134,7 +134,7 @@ public final class ChangeHistory {
                         what,
                         before.isEmpty()
                                 ? ""
-                                : "; before, it was '%s@%s'"
+                                : "; the previous version is '%s@%s'"
                                         .formatted(
                                                 path,
                                                 Long.toUnsignedString(

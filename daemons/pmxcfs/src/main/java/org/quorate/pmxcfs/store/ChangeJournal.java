@@ -14,18 +14,19 @@ import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.tree.StoreException;
 
 /**
- * The segment that is being written, and those before it. A record is one write behind the last one; what a write that failed has
- * left is cut off before anything else is written. Belongs to one thread, but for {@link #sync}.
+ * Appends records to the current segment of the write-ahead log, and manages the earlier segments. Each record is a
+ * single write after the previous one. The remains of a failed write are truncated before anything else is written.
+ * Except for {@link #sync}, the object is confined to one thread.
  */
 final class ChangeJournal implements AutoCloseable {
-    /** A change that has no room on a full disk is tried again when there is so much at least. */
+    /** The minimum free space, in bytes, that is required before changes are accepted again after a full disk. */
     private static final int ROOM = 64 * 1024;
 
     private final SegmentFiles files;
     private final Disk disk;
     private volatile @Nullable Open open;
     private volatile @Nullable String syncFailure;
-    /** Which segment is open: who waits for the disk must not see the moment without one. */
+    /** Guards the switch of segments, so that a syncing thread never sees the moment without an open segment. */
     private final Object changing = new Object();
 
     private int wantedRoom = ROOM;
@@ -33,13 +34,16 @@ final class ChangeJournal implements AutoCloseable {
     private static final class Open {
         final long number;
         volatile FileChannel channel;
-        /** Of what is whole. */
+        /** The length of the complete records, including the header. */
         volatile long length;
-        /** How much of that is known to be on the disk. */
+        /** How much of that length is known to be on disk. */
         volatile long synced;
-        /** Whether something may be behind it. */
+        /** Whether the file may have a partial record after that length. */
         boolean hasTail;
-        /** Something written may never come to the disk, until the data base has it and another segment begins. */
+        /**
+         * Whether written data may never reach the disk. That lasts until the database has the data and a new segment
+         * begins.
+         */
         volatile boolean isDoubtful;
 
         Open(long number, FileChannel channel, long length, long synced) {
@@ -64,7 +68,7 @@ final class ChangeJournal implements AutoCloseable {
         return segment == null ? 0 : segment.length;
     }
 
-    /** Begins a new segment, at a state that the data base has. */
+    /** Begins a new segment at a version that the database has. */
     void begin(TreeVersion base) throws StoreException {
         synchronized (changing) {
             closeSegment();
@@ -88,18 +92,18 @@ final class ChangeJournal implements AutoCloseable {
                 try (channel) {
                     disk.delete(file);
                 } catch (IOException left) {
-                    // without a whole header and without records, it counts for nothing
+                    // A file without a complete header and without records is ignored.
                     e.addSuppressed(left);
                 }
                 throw e;
             }
             open = new Open(number, channel, Segment.HEADER, Segment.HEADER);
         } catch (IOException e) {
-            throw failure("make", file, e);
+            throw failure("create", file, e);
         }
     }
 
-    /** Goes on with a segment behind {@code end}; what is there is cut off. */
+    /** Resumes a segment at {@code end}, and truncates anything after that. */
     void goOn(Segment segment, long end) throws StoreException {
         Path file = files.file(segment.number());
         try {
@@ -123,7 +127,7 @@ final class ChangeJournal implements AutoCloseable {
         segment.hasTail = false;
     }
 
-    /** Adds a record; it is there as a whole, or not at all. */
+    /** Appends a record atomically. */
     void append(ChangeRecord change) throws StoreException {
         Open segment = open;
         if (segment == null) {
@@ -142,7 +146,7 @@ final class ChangeJournal implements AutoCloseable {
             try {
                 cutTail(segment);
             } catch (IOException later) {
-                // It is cut off before the next record, or by the next start.
+                // The partial record is truncated before the next one, or at the next start.
                 e.addSuppressed(later);
             }
             throw failure("write", files.file(segment.number), e);
@@ -151,7 +155,7 @@ final class ChangeJournal implements AutoCloseable {
         segment.length = place + record.length;
     }
 
-    /** Finds out whether there is room for the change that could not be written. */
+    /** Checks whether there is now space for the change that could not be written. */
     void probe() throws StoreException {
         Path probe = files.directory().resolve("probe");
         try {
@@ -172,9 +176,9 @@ final class ChangeJournal implements AutoCloseable {
     }
 
     /**
-     * Has what was written up to now on the disk. Any thread; each waits for its turn.
+     * Syncs everything written so far to disk. Any thread may call it, and concurrent calls are serialized.
      *
-     * @return whether it is there
+     * @return whether the data is on disk
      */
     boolean sync() {
         synchronized (changing) {
@@ -195,15 +199,18 @@ final class ChangeJournal implements AutoCloseable {
             disk.force(segment.channel);
             segment.synced = length;
         } catch (ClosedChannelException over) {
-            // The next write finds it closed.
+            // The next write will find the channel closed.
         } catch (IOException e) {
-            // Even if the next attempt succeeds: the kernel tells once.
+            // The data stays in doubt even if the next attempt succeeds, because the kernel reports an error only once.
             segment.isDoubtful = true;
             syncFailure = failure("write", files.file(segment.number), e).getMessage();
         }
     }
 
-    /** Why the last {@link #sync} failed, once. What it was to keep may not be on the disk, whatever a later one says. */
+    /**
+     * Returns and clears the reason why the last {@link #sync} failed. Its data may not be on disk, even if a later
+     * sync succeeds.
+     */
     @Nullable
     String takeSyncFailure() {
         String failure = syncFailure;
@@ -211,7 +218,7 @@ final class ChangeJournal implements AutoCloseable {
         return failure;
     }
 
-    /** Removes the oldest segments beyond {@code most} bytes in all; never the present one. */
+    /** Deletes the oldest segments that exceed a total of {@code most} bytes, but never the current one. */
     void dropOldest(long most) throws IOException {
         List<Path> all = files.list();
         long bytes = 0;
@@ -230,7 +237,7 @@ final class ChangeJournal implements AutoCloseable {
             try (FileChannel channel = segment.channel) {
                 disk.force(channel);
             } catch (IOException e) {
-                // The data base has everything before a segment ends; what may be missing here is history.
+                // The database has all changes before a segment ends, so only earlier file versions can be lost here.
                 syncFailure = failure("write", files.file(segment.number), e).getMessage();
             }
         }
@@ -253,10 +260,10 @@ final class ChangeJournal implements AutoCloseable {
 
     private static String remedy(String reason) {
         if (reason.contains("space") || reason.contains("quota")) {
-            return "free space on its disk";
+            return "free up space on that disk";
         }
         return reason.contains("Read-only")
-                ? "see in the kernel's log why its disk became read-only, and mount it writable again"
-                : "see in the kernel's log what is wrong with its disk";
+                ? "check the kernel log for why the disk became read-only, then remount it read-write"
+                : "check the kernel log for disk errors";
     }
 }

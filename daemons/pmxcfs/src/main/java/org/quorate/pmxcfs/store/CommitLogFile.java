@@ -11,8 +11,8 @@ import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.posix.file.DurableFile;
 
 /**
- * The file of the commit log, {@code changes/commit.log}. It is in the journal's directory, so that whatever moves a database aside with its
- * journal takes the log along. One thread owns it.
+ * The file of the commit log, {@code changes/commit.log}. It is in the directory of the write-ahead log, so that it
+ * moves along whenever a database and that directory are moved aside. It is confined to one thread.
  */
 public final class CommitLogFile implements LogStorage, AutoCloseable {
     private final Path directory;
@@ -21,13 +21,13 @@ public final class CommitLogFile implements LogStorage, AutoCloseable {
     private @Nullable FileChannel channel;
     private long length;
 
-    /** Names the log that belongs to a database. Nothing is opened yet. */
+    /** Locates the log that belongs to a database. Nothing is opened yet. */
     public CommitLogFile(Path database) {
         this.directory = JournaledDatabase.journalOf(database);
         this.file = directory.resolve("commit.log");
     }
 
-    /** Removes the log of a database that is no longer there. */
+    /** Removes the log of a database that no longer exists. */
     public void delete() throws StoreException {
         try {
             disk.delete(file);
@@ -93,7 +93,7 @@ public final class CommitLogFile implements LogStorage, AutoCloseable {
 
     private StoreException failure(String action, IOException cause) {
         return new StoreException(
-                "cannot %s %s: %s (check that its disk has free space and is writable, and see the kernel's log)"
+                "cannot %s %s: %s (check that its disk has free space and is writable, and see the kernel log)"
                         .formatted(action, file, cause.getMessage()),
                 cause);
     }

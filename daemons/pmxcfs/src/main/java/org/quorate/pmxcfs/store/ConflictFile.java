@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 import org.quorate.posix.file.DurableFile;
 
 /**
- * A tree that lost a merge and was kept next to {@code config.db}, for example as
+ * A tree that lost a merge and was saved next to {@code config.db}, for example as
  * {@code config.db.conflict-1-20261226T073100Z-common-15}.
  *
- * @param path of the database
- * @param number from 1, higher for a later file; it orders the files because the clock may jump
- * @param time when the tree was kept, in whole seconds
+ * @param path the path of the saved database
+ * @param number a sequence number starting at 1; it orders the files because the clock may jump
+ * @param time when the tree was saved, in whole seconds
  * @param commonVersion the last tree version that both sides had, unsigned
  */
 public record ConflictFile(Path path, int number, Instant time, long commonVersion) {
@@ -78,7 +78,7 @@ public record ConflictFile(Path path, int number, Instant time, long commonVersi
                     TIME.parse(parts.group(2), Instant::from),
                     Long.parseUnsignedLong(parts.group(3))));
         } catch (DateTimeParseException | NumberFormatException e) {
-            // This class never makes such a name, so the file is somebody else's.
+            // This class never creates such a name, so the file belongs to another program.
             return Optional.empty();
         }
     }

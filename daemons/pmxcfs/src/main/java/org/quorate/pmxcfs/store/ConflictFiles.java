@@ -12,16 +12,18 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeArchive;
 import org.quorate.posix.file.DurableFile;
 
-/** Keeps each tree that loses a merge as a {@link ConflictFile}. Only the process that holds pmxcfs's lock may use it. */
+/**
+ * Saves each tree that loses a merge as a {@link ConflictFile}. Only the process that holds pmxcfs's lock may use it.
+ */
 public final class ConflictFiles implements TreeArchive {
-    /** How many trees are kept. When one more is on the disk, the oldest is deleted. */
+    /** The number of trees that are kept. When one more is on disk, the oldest is deleted. */
     public static final int LIMIT = 10;
 
     private final Path database;
     private final LongSupplier epochSeconds;
 
     /**
-     * Touches no file yet.
+     * Creates the archive without touching any file.
      *
      * @param database the path of {@code config.db}
      * @param epochSeconds the wall clock, in seconds since 1970; it is only used for file names
@@ -48,7 +50,7 @@ public final class ConflictFiles implements TreeArchive {
             }
             return kept.path().toString();
         } catch (IOException e) {
-            throw new StoreException("cannot keep a copy of the tree next to " + database + ": " + e, e);
+            throw new StoreException("cannot save a copy of this node's files next to " + database + ": " + e, e);
         }
     }
 
@@ -71,7 +73,7 @@ public final class ConflictFiles implements TreeArchive {
         try (TreeDatabase kept = TreeDatabase.open(file.path())) {
             return kept.checksum().equals(checksum);
         } catch (DatabaseException damaged) {
-            // A file that cannot be read is no copy of the tree, so the caller writes a new one.
+            // An unreadable file does not count as a copy of the tree, so the caller writes a new one.
             return false;
         }
     }

@@ -31,7 +31,7 @@ public final class DatabaseCopy {
         Path target = file.toAbsolutePath();
         Path directory = target.getParent();
         if (directory == null || !Files.isDirectory(directory)) {
-            throw new IOException(directory + " is no directory");
+            throw new IOException(directory + " is not a directory");
         }
         Path temporary = Files.createTempFile(
                 directory,
@@ -79,11 +79,11 @@ public final class DatabaseCopy {
         try (TreeDatabase written = TreeDatabase.open(file)) {
             read = written.checksum();
         } catch (DatabaseException e) {
-            throw new IOException("what was written cannot be read again, and was deleted: " + e.getMessage(), e);
+            throw new IOException("the copy cannot be read back and was deleted: " + e.getMessage(), e);
         }
         if (!read.equals(expected)) {
-            throw new IOException("what was written has another checksum (" + read + ") than the tree (" + expected
-                    + ") and was deleted: is the disk damaged?");
+            throw new IOException("the copy's checksum (" + read + ") differs from that of the source (" + expected
+                    + "), so the copy was deleted: check the disk for errors");
         }
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.pmxcfs.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** A data base cannot be used. The message says why, in the original's words where it has them. */
+/** Thrown if a database cannot be used. The message gives the reason, in pmxcfs's words where it has them. */
 public final class DatabaseException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -25,12 +25,15 @@ public final class DatabaseException extends Exception {
         this.isDamage = isDamage;
     }
 
-    /** Whether it is about what is stored, not about the disk, the memory or the rights of today. */
+    /**
+     * Returns whether the stored data is at fault, as opposed to the current state of the disk, the memory or the
+     * permissions.
+     */
     public boolean isDamage() {
         return isDamage;
     }
 
-    /** What somebody can do about it. */
+    /** Returns advice on how to fix the problem. */
     public String remedy() {
         return remedy;
     }

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.StoreException;
 
-/** The calls by which changes reach the disk: each is one that may fail, or be the last before a sudden end. */
+/** The I/O calls with which changes reach the disk. Each of them may fail, or be the last before a crash. */
 class Disk {
-    /** Only the owner may read what is in the tree. */
+    /** Creates a directory that only the owner can read, because it holds the content of the tree. */
     void makeDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Files.createDirectory(
@@ -28,7 +28,7 @@ class Disk {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** One call, unless the disk takes a part only. */
+    /** Writes the bytes with a single call, unless the write is partial. */
     void write(FileChannel file, byte[] bytes, long position) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         while (buffer.hasRemaining()) {
@@ -44,7 +44,7 @@ class Disk {
         file.force(false);
     }
 
-    /** Has the names of a directory on the disk. */
+    /** Syncs a directory's entries to disk. */
     void forceNames(Path directory) throws IOException {
         try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
             names.force(true);

@@ -1,26 +1,27 @@
 package org.quorate.pmxcfs.store;
 
 /**
- * When the data base is brought up to date. It is told the time about once a second; what happens in between counts from the next
- * time.
+ * Decides when logged changes are flushed to the database. It receives the time about once a second, and events in
+ * between are dated to the next tick.
  *
- * <p>Two wishes are behind it. Who copies the file wants everything in it: so it gets its changes when nothing has come for some
- * seconds. And who puts a copy back wants nothing of what came after it, though the journal has that: so the first change after a
- * state that somebody may have copied goes into the file at once, and the copy is known to be older than the file was.
+ * <p>It serves two goals. A copy of the file should be complete, so changes are flushed once there have been none for
+ * some seconds. And putting a copy back should not bring back later changes, although the write-ahead log has them. So
+ * the first change after a state that may have been copied is flushed at once, which makes the copy recognizably older
+ * than the file.
  */
 final class FlushSchedule {
-    /** Seconds without a change after which the data base gets what it lacks. */
+    /** The number of seconds without a change after which the database is flushed. */
     static final long QUIET = 5;
 
-    /** Seconds from a failed attempt to the next. */
+    /** The number of seconds between a failed attempt and the next. */
     static final long AGAIN_AFTER = 5;
 
-    /** Seconds after which somebody may have copied the file unseen: from a snapshot of its disk, for example. */
+    /** The number of seconds after which the file may have been copied unnoticed, for example from a disk snapshot. */
     private static final long COPIED_AFTER = 60;
 
     /**
-     * How many times of the clock nothing is written after somebody has opened the file: a program of SQLite's that comes upon a
-     * transaction ends with "database is locked".
+     * The number of ticks without writes after another program has opened the file. An SQLite program that runs into a
+     * transaction fails with "database is locked".
      */
     private static final int CALM = 2;
 
@@ -37,21 +38,21 @@ final class FlushSchedule {
     private long notBefore = Long.MIN_VALUE;
 
     /**
-     * A schedule for a file that is up to date.
+     * Creates the schedule for a file that is up to date.
      *
-     * @param lag seconds from the first change that the data base lacks; 0 for each change at once
+     * @param lag the longest delay after the first unflushed change, in seconds; 0 to flush each change at once
      */
     FlushSchedule(long lag) {
         this.lag = lag;
     }
 
-    /** The data base lacks a change; returns whether it should get it before anybody hears of that. */
+    /** Records an unflushed change, and returns whether it should be flushed before it is acknowledged. */
     boolean changed() {
         hasChanged = true;
         return lag == 0 || (mayBeCopied && !isBehind && calm == 0);
     }
 
-    /** The data base has everything; nobody can have a copy of it yet. */
+    /** Records a flush. No copy of the new state can exist yet. */
     void flushed() {
         isBehind = false;
         hasChanged = false;
@@ -60,17 +61,17 @@ final class FlushSchedule {
         mayBeCopied = false;
     }
 
-    /** An attempt has failed: the next one is made by the clock. */
+    /** Records a failed flush. The next attempt is made by the timer. */
     void failed() {
         isBehind = true;
     }
 
-    /** Whether the data base could not be written. */
+    /** Returns whether the last flush failed. */
     boolean isBehind() {
         return isBehind;
     }
 
-    /** Somebody reads the file. */
+    /** Records that another program is reading the file. */
     void opened() {
         mayBeCopied = true;
         calm = CALM;
@@ -80,7 +81,7 @@ final class FlushSchedule {
         return mayBeCopied;
     }
 
-    /** Whether it is time to write. */
+    /** Returns whether it is time to flush. */
     boolean isDue(long elapsed) {
         if (lastFlush == UNKNOWN) {
             lastFlush = elapsed;
@@ -100,12 +101,12 @@ final class FlushSchedule {
                 && mayTry(elapsed);
     }
 
-    /** Whether the last attempt that failed is long enough ago. */
+    /** Returns whether enough time has passed since the last failed attempt. */
     boolean mayTry(long elapsed) {
         return elapsed >= notBefore;
     }
 
-    /** There was an attempt, whatever came of it. */
+    /** Records an attempt, whatever its outcome. */
     void tried(long elapsed) {
         notBefore = elapsed + AGAIN_AFTER;
     }

@@ -4,30 +4,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The file that is beside a data base while a backup takes its place. What belongs to the present one is moved away then, and the last
- * step renames this file over it: so whoever finds the file does not know what is missing.
+ * Detects the marker file that exists next to a database while a backup replaces it. During a restore the database's
+ * auxiliary files are moved away, and the last step renames this file over the database. If the file exists, it is
+ * therefore unknown which files are missing.
  */
 public final class InterruptedRestore {
     private InterruptedRestore() {}
 
-    /** The backup, as a whole, on its way into the place of a data base. */
+    /** Returns the path of the complete backup that is about to replace a database. */
     public static Path fileOf(Path database) {
         return Path.of(database + ".restoring");
     }
 
     /**
-     * Refuses a data base that a restore was not done with.
+     * Rejects a database whose restore did not finish.
      *
-     * @throws DatabaseException if there is one: how it is finished
+     * @throws DatabaseException in that case, with advice on how to finish the restore
      */
     public static void check(Path database) throws DatabaseException {
         Path file = fileOf(database);
         if (Files.exists(file)) {
             throw new DatabaseException(
-                    "a restore of %s was interrupted: %s is there, and what belongs to the data base may have been moved away"
+                    "a restore of %s was interrupted: %s exists, and some of the database's files may have been moved away"
                             .formatted(database, file),
-                    ("finish it by 'quorate fs restore --database %s %s', which is the backup; what was there is kept, and can"
-                                    + " be restored in turn")
+                    ("finish it with 'quorate fs restore --database %s %s' (that file is the backup); the previous database is"
+                                    + " saved and can be restored too")
                             .formatted(database, file));
         }
     }

@@ -28,22 +28,25 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeStore;
 
 /**
- * {@code config.db} with a journal of changes beside it, the directory {@code changes}. A change is stored when its record is in the
- * journal; the data base is brought up to date now and then ("flushed"), in one transaction for everything that has changed since.
- * A start does again what the data base lacks. Segments that the data base has as a whole are kept as history up to a bound.
+ * Stores the tree in {@code config.db} and a write-ahead log, the directory {@code changes}. A change is stored once
+ * its record is in the log. The database is flushed periodically, with one transaction for all changes since the last
+ * flush. At startup the changes that the database lacks are replayed. Fully flushed segments are kept up to a size
+ * limit, to provide earlier file versions.
  *
- * <p>Belongs to one thread, but for {@link #sync}. Another process must be kept away by a lock of its own (spec 60 §1.3).
+ * <p>Except for {@link #sync}, the object is confined to one thread. A separate lock must exclude other processes (spec
+ * 60 §1.3).
  *
- * <p>A process that is killed at any instruction has every change that was stored; a machine that loses power, all but those after
+ * <p>If the process is killed at any point, every stored change survives. A power failure loses only the changes after
  * the last {@link #sync}.
  */
 public final class JournaledDatabase implements TreeStore, AutoCloseable {
     /**
-     * How far the data base may be behind, and how much is kept.
+     * How far the database may lag, and how much of the log is kept.
      *
-     * @param flushAfter seconds from the first change that the data base lacks, if they go on coming; 0 for each change at once
-     * @param segmentBytes of the journal after which the data base is brought up to date and a new segment begins
-     * @param historyBytes of all segments
+     * @param flushAfter the seconds from the first unflushed change to the flush, if changes keep coming; 0 to flush
+     *     each change at once
+     * @param segmentBytes the segment size at which the database is flushed and a new segment begins
+     * @param historyBytes the total size of all segments
      */
     public record Settings(long flushAfter, long segmentBytes, long historyBytes) {
         public static final Settings DEFAULT = new Settings(60, 4 << 20, 16 << 20);
@@ -53,10 +56,10 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** While the data base cannot be written, the journal grows; to so many times a segment's size. */
+    /** The multiple of the segment size to which the log may grow while the database cannot be written. */
     private static final int MOST_SEGMENT_SIZES = 16;
 
-    /** Of a flush that another program's reading holds up: it comes again. */
+    /** The time that a flush waits for another program that is reading. The flush is retried later. */
     private static final int BUSY_TIMEOUT_MILLIS = 250;
 
     private final Path file;
@@ -67,19 +70,19 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
     private final Settings settings;
     private final LogSink log;
 
-    /** Null until the tree is loaded. */
+    /** Builds the log records; null until the tree is loaded. */
     private @Nullable Recorder recorder;
 
-    /** Inodes that the data base does not have as they are; the root stands for the version row. */
+    /** The inodes with unflushed changes. The root stands for the version row. */
     private final Set<Long> dirty = new LinkedHashSet<>();
 
     private final FlushSchedule schedule;
-    /** The tree that the data base had when it was written last. */
+    /** The version of the tree at the last flush. */
     private TreeVersion stored = TreeVersion.NONE;
 
     private boolean isReplaced;
     private EntryType rootType = EntryType.FILE;
-    /** Whether what was written to the present segment may not be on the disk, whatever the kernel says later. */
+    /** Whether data written to the current segment may not be on disk, whatever the kernel reports later. */
     private boolean hasLostTrust;
 
     private JournaledDatabase(Path file, TreeDatabase database, Disk disk, Settings settings, LogSink log) {
@@ -94,10 +97,10 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
     }
 
     /**
-     * Opens a data base, or makes an empty one.
+     * Opens a database, or creates an empty one.
      *
-     * @throws DatabaseException if the file is none, is damaged, cannot be written, or was to be replaced by a backup when that was
-     *     interrupted
+     * @throws DatabaseException if the file is not a database, is damaged or cannot be written, or if a restore of it
+     *     was interrupted
      */
     public static JournaledDatabase open(Path file, Settings settings, LogSink log) throws DatabaseException {
         return open(file, new Disk(), settings, log);
@@ -115,18 +118,18 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
                     .ifPresent(aside -> log.log(
                             Domain.DATABASE,
                             Level.NOTICE,
-                            ("%s was put in the place of another file, whose unfinished transaction was left beside it: that is %s now, and"
-                                            + " not applied")
+                            ("%s has replaced another database, whose unfinished transaction was still next to it; that transaction was"
+                                            + " moved to %s and is not applied")
                                     .formatted(file, aside)));
         } catch (IOException e) {
             throw new DatabaseException(
                     "cannot read " + file + "-journal: " + e.getMessage(),
-                    "check that " + file + " and what is beside it can be read and written by this user",
+                    "check that " + file + " and the files next to it can be read and written by this user",
                     e);
         }
     }
 
-    /** The directory of the journal that belongs to a data base. */
+    /** Returns the directory of a database's write-ahead log. */
     public static Path journalOf(Path database) {
         return SegmentFiles.beside(database).directory();
     }
@@ -136,11 +139,11 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
     }
 
     /**
-     * The tree that is stored, or a new one; every change of it is stored here.
+     * Loads the stored tree, or creates a new one. Every change to the tree is stored here.
      *
-     * @param stamp for a new tree, or one whose version is not stored
-     * @throws DatabaseException if what is stored is no tree, or changes that were acknowledged cannot be read; the reason has been
-     *     logged
+     * @param stamp the stamp for a new tree, or for one whose version is not stored
+     * @throws DatabaseException if the stored rows do not form a tree, or acknowledged changes cannot be read; the
+     *     reason has been logged
      */
     public Tree loadTree(Stamp stamp) throws DatabaseException {
         Segment going = null;
@@ -184,7 +187,7 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** The journal cannot be written yet? Then the first change says so, and everything can be read. */
+    /** Opens the log for writing. If that fails, the tree stays readable and the first change reports the error. */
     private void begin(Recorder begun, @Nullable Segment going, long end) {
         flushIfPossible();
         try {
@@ -206,7 +209,7 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** The segment with the latest changes; null if there is none. */
+    /** Returns the segment with the latest changes, or null if there is none. */
     private @Nullable Segment newest() throws DatabaseException {
         try {
             List<Path> all = files.list();
@@ -223,8 +226,8 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
             };
         } catch (IOException e) {
             throw new DatabaseException(
-                    "cannot read the journal " + files.directory() + ": " + e.getMessage(),
-                    "see in the kernel's log what is wrong with its disk",
+                    "cannot read the write-ahead log " + files.directory() + ": " + e.getMessage(),
+                    "check the kernel log for disk errors",
                     e);
         }
     }
@@ -232,9 +235,9 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
     private DatabaseException unreadable(Path segment, String reason) {
         return new DatabaseException(
                 "%s is damaged: %s".formatted(segment, reason),
-                ("keep it. If other nodes of the cluster run, move it elsewhere and start: they have what cannot be read here. If not,"
-                                + " see in the kernel's log whether its disk can be mended first: a start without it goes on from"
-                                + " %s alone, which lacks up to %d s before the end")
+                ("do not delete it. If other nodes of the cluster are running, move it elsewhere and start again: they have"
+                                + " the unreadable changes. Otherwise first check the kernel log and try to repair the disk, because a start"
+                                + " without this file uses only %s, which may lack the last %d s of changes")
                         .formatted(file, settings.flushAfter()),
                 true,
                 null);
@@ -247,7 +250,7 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
             case Replay.Foreign(String reason) -> {
                 log(
                         Level.NOTICE,
-                        "the journal %s is not applied: %s (another program has written the data base; kept as history)"
+                        "the write-ahead log %s was not replayed: %s (another program wrote the database; the log is kept for its file versions)"
                                 .formatted(path, reason));
                 yield null;
             }
@@ -262,16 +265,19 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         if (done.lostPower() > 0) {
             log(
                     Level.WARNING,
-                    "the machine lost power before %d bytes of %s were on the disk: cut off"
+                    "discarded the last %d bytes of %s, which were not completely on disk when the machine lost power"
                             .formatted(done.lostPower(), path));
         }
         if (done.changes() > 0) {
             log(
                     Level.NOTICE,
-                    "%d changes from %s, version of the tree %s".formatted(done.changes(), path, segmentVersion(done)));
+                    "replayed %d changes from %s, now at version %s"
+                            .formatted(done.changes(), path, segmentVersion(done)));
         }
         if (segment.gaps().stream().anyMatch(Segment.Gap::isDamage)) {
-            log(Level.WARNING, path + " is damaged where the data base needs it no more: some history is lost");
+            log(
+                    Level.WARNING,
+                    path + " is damaged in a part that the database no longer needs: some file versions are lost");
         }
     }
 
@@ -321,7 +327,10 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** Another tree, from a leader: many rows, that go into the data base at once, and a note for the history. */
+    /**
+     * Stores a leader's tree. Its many rows go straight into the database, and a record in the log preserves the file
+     * versions.
+     */
     private void takeOver(Recorder known, Change change) throws StoreException {
         ChangeRecord record = known.record(change, true);
         Set<Long> own = new LinkedHashSet<>(dirty);
@@ -338,15 +347,15 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         known.made(change, record);
         rootType = change.rootType();
         flushed(known);
-        // The segment ends here: the next record in it would not follow from the one before.
+        // The segment must end here, because its next record would not follow from the previous one.
         try {
             database.checkpoint();
             roll();
             journal.append(record);
         } catch (StoreException e) {
-            // What is missing is history; the next change begins a segment if there is none.
+            // Only file versions are lost. The next change begins a segment if there is none.
             journal.close();
-            log(Level.WARNING, "the history lacks what came from the leader: " + e.getMessage());
+            log(Level.WARNING, "cannot record the file versions received from the leader: " + e.getMessage());
         }
     }
 
@@ -362,10 +371,10 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
     }
 
     /**
-     * Brings the data base up to date: afterwards {@code config.db} by itself has every change, also for a copy of the file made
-     * before the next change.
+     * Flushes the database. Afterwards {@code config.db} by itself has every change, and so does a copy of it that is
+     * made before the next change.
      *
-     * @throws StoreException if that failed; nothing is lost by it, and it is tried again
+     * @throws StoreException if the flush failed; no data is lost, and the flush is retried
      */
     public void flush() throws StoreException {
         Recorder known = recorder;
@@ -386,15 +395,15 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         if (settings.flushAfter() > 0) {
             note(known);
         } else if (mayBeCopied) {
-            // The note must not come to the disk before what it speaks of.
+            // The flush marker must not reach the disk before the flushed data.
             database.checkpoint();
             note(known);
         }
     }
 
     /**
-     * Whether somebody has put another data base in the place of this one while it was in use. That one is what he wants from the next
-     * start on; written into it, what has changed since would make a tree that nobody ever had.
+     * Returns whether the database file was replaced while it was in use. The operator wants the new file from the next
+     * start on, and writing later changes into it would produce a tree that never existed.
      */
     private boolean isReplaced() throws StoreException {
         if (!isReplaced && !(database.isInItsPlace() && present().equals(stored))) {
@@ -402,9 +411,9 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
             database.leaveAsItIs();
             log(
                     Level.CRIT,
-                    ("%s was replaced or removed while it was in use, at version %s. What is there now stays as it is, and is the"
-                                    + " tree from the next start on (the way out, if the present tree is to stay: 'quorate fs backup"
-                                    + " FILE' now, and 'quorate fs restore FILE' when this process has ended)")
+                    ("%s was replaced or removed while it was in use, at version %s. The new file is left unchanged and is used from"
+                                    + " the next start on (to keep the current files instead: run 'quorate fs backup FILE' now, and"
+                                    + " 'quorate fs restore FILE' after this process has exited)")
                             .formatted(file, stored));
         }
         return isReplaced;
@@ -418,18 +427,24 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** Somebody is about to read the file, and perhaps to copy it: brings it up to date if that can be done. */
+    /** Flushes the database if possible, because another program is about to read and perhaps copy it. */
     public void prepareForReader() {
         flushIfPossible();
         schedule.opened();
     }
 
-    /** Whether the data base may lack changes, so that {@link #prepareForReader} is of use; they are in its log otherwise. */
+    /**
+     * Returns whether the database may lack changes, so that {@link #prepareForReader} is useful. Otherwise the changes
+     * are in SQLite's own log.
+     */
     public boolean mayLag() {
         return settings.flushAfter() > 0 && database.writesInPlace();
     }
 
-    /** So that a data base from before, put in the place of this one, is known to be none that lacks changes. */
+    /**
+     * Appends a flush marker, so that an older database put in place of this one is not mistaken for one that needs a
+     * replay.
+     */
     private void note(Recorder known) {
         if (!journal.isOpen()) {
             return;
@@ -458,13 +473,13 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
                 schedule.failed();
                 log(
                         Level.CRIT,
-                        "%s: %s (nothing is lost: %s has what it lacks; tried again every %d s)"
+                        "%s: %s (no data is lost: the changes are in %s; retrying every %d s)"
                                 .formatted(file, e.getMessage(), files.directory(), FlushSchedule.AGAIN_AFTER));
             }
         }
     }
 
-    /** Begins a segment at the state of the data base, which is brought up to date for it. */
+    /** Flushes the database and begins a new segment at its version. */
     private void roll() throws StoreException {
         Recorder known = recorder;
         if (known == null) {
@@ -478,7 +493,7 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         try {
             journal.dropOldest(settings.historyBytes());
         } catch (IOException e) {
-            log(Level.WARNING, "old segments of %s stay: %s".formatted(files.directory(), e.getMessage()));
+            log(Level.WARNING, "cannot delete old segments in %s: %s".formatted(files.directory(), e.getMessage()));
         }
     }
 
@@ -502,9 +517,9 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
     }
 
     /**
-     * About once a second.
+     * Runs scheduled flushes and retries. The caller runs this about once a second.
      *
-     * @param elapsed seconds of a clock that only goes forward
+     * @param elapsed seconds on a monotonic clock
      */
     public void tick(long elapsed) {
         String failure = journal.takeSyncFailure();
@@ -525,20 +540,20 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
     }
 
     /**
-     * Has all changes on the disk itself; may take a while. Any thread.
+     * Syncs all changes to disk, which may take a while. Any thread may call it.
      *
-     * @return whether they are there; the log tells soon why not
+     * @return whether they are on disk; if not, the reason is logged shortly
      */
     public boolean sync() {
         return journal.sync();
     }
 
-    /** Whether nothing was ever stored here. */
+    /** Returns whether nothing was ever stored here. */
     public boolean isEmpty() throws DatabaseException {
         return database.isEmpty();
     }
 
-    /** Brings the data base up to date and leaves it as the original would. */
+    /** Flushes the database and closes it in the state in which pmxcfs would leave it. */
     @Override
     public void close() throws DatabaseException {
         try {
@@ -551,7 +566,7 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         } catch (StoreException e) {
             throw new DatabaseException(
                     "%s: %s".formatted(file, e.getMessage()),
-                    "nothing is lost: the next start takes what it lacks from " + files.directory(),
+                    "no data is lost: the next start replays the missing changes from " + files.directory(),
                     e);
         } finally {
             journal.close();
@@ -559,7 +574,7 @@ public final class JournaledDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** Bytes of the journal's present segment. */
+    /** Returns the size of the log's current segment, in bytes. */
     long journalLength() {
         return journal.length();
     }

@@ -10,11 +10,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * {@code config.db-journal}, which SQLite leaves when a process is killed within a transaction: the pages as they were before. The next to
- * open the data base puts them back into whatever file has its name by then, a copy from yesterday, too, of which that makes a ruin.
+ * Inspects {@code config.db-journal}, the rollback journal that SQLite leaves when a process is killed within a
+ * transaction. It holds the previous content of the pages. The next program to open the database writes them into
+ * whichever file has the database's name by then, which would corrupt a restored copy.
  *
- * <p>The format is SQLite's own (sqlite.org/fileformat2.html, chapter 3). Which file a journal belongs to shows in the first page: a transaction
- * counts up a number there, once.
+ * <p>The format is SQLite's own (sqlite.org/fileformat2.html, chapter 3). The first page shows which file a rollback
+ * journal belongs to, because a transaction increments the change counter there exactly once.
  */
 final class RollbackJournal {
     private static final long MAGIC = 0xD9D505F9_20A163D7L;
@@ -25,9 +26,9 @@ final class RollbackJournal {
     private RollbackJournal() {}
 
     /**
-     * Gives the journal another name if it belongs to another file than the one beside it.
+     * Renames the rollback journal if it belongs to a file other than the database next to it.
      *
-     * @return the new name; empty if nothing was to be done
+     * @return the new name; empty if nothing had to be done
      */
     static Optional<Path> putAsideIfStrange(Path database) throws IOException {
         Path journal = Path.of(database + "-journal");
@@ -37,7 +38,8 @@ final class RollbackJournal {
         Optional<Integer> before = countBefore(journal);
         if (before.isEmpty()) {
             return Optional
-                    .empty(); // nothing of the first page was written yet, or it is none: SQLite knows what to do
+                    .empty(); // The first page was not written yet, or this is no rollback journal. SQLite handles
+            // both.
         }
         int now = countOf(database);
         if (now == before.get() || now == before.get() + 1) {
@@ -54,13 +56,13 @@ final class RollbackJournal {
         }
     }
 
-    /** The number in the first page as the journal has it. */
+    /** Returns the change counter in the rollback journal's copy of the first page. */
     private static Optional<Integer> countBefore(Path journal) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(journal.toFile(), "r")) {
             if (in.length() < HEADER || in.readLong() != MAGIC) {
                 return Optional.empty();
             }
-            long pages = in.readInt(); // -1: as many as there are
+            long pages = in.readInt(); // The value -1 means all pages up to the end of the file.
             in.skipBytes(8);
             int sector = in.readInt();
             int size = in.readInt();

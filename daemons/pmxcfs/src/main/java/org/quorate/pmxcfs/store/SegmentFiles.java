@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import org.quorate.clusterfs.journal.Segment;
 import org.quorate.clusterfs.message.Decoded;
 
-/** The directory {@code changes} beside a data base: segments, numbered upward. */
+/**
+ * The directory {@code changes} next to a database, which holds the sequentially numbered segments of the write-ahead
+ * log.
+ */
 final class SegmentFiles {
     private static final String SUFFIX = ".changes";
     private static final String DATABASE = "config.db";
@@ -22,8 +25,9 @@ final class SegmentFiles {
     }
 
     /**
-     * That of {@code config.db} is {@code changes}, that of {@code config.db.kept} is {@code changes.kept}: any other file has one of
-     * its own name, so that a copy of the data base does not take what came after it.
+     * Returns the directory for a database: {@code changes} for {@code config.db}, and {@code changes.kept} for
+     * {@code config.db.kept}. Any other file has a directory named after it, so that a copy of the database does not
+     * pick up later changes.
      */
     static SegmentFiles beside(Path database) {
         String name = database.getFileName().toString();
@@ -39,7 +43,7 @@ final class SegmentFiles {
         return directory.resolve("%010d%s".formatted(number, SUFFIX));
     }
 
-    /** Oldest first; none if the directory is not there. */
+    /** Lists the segments, oldest first. The list is empty if the directory does not exist. */
     List<Path> list() throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return new ArrayList<>(
@@ -56,7 +60,7 @@ final class SegmentFiles {
         return Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
     }
 
-    /** Whether it can have no records: it was being made when everything ended. */
+    /** Returns whether the file can have no records, because it was still being created at a crash. */
     static boolean isUnborn(Path file) throws IOException {
         return Files.size(file) < Segment.HEADER
                 || (Files.size(file) == Segment.HEADER && read(file) instanceof Decoded.Malformed<Segment>);

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 
-/** What a result code of SQLite means for somebody who has to do something about it. */
+/** Translates SQLite's result codes into advice for the operator. */
 final class SqliteFailure {
     private static final int BUSY = 5;
     private static final int LOCKED = 6;
@@ -22,7 +22,7 @@ final class SqliteFailure {
         return new DatabaseException(what + ": " + cause.getMessage(), remedy(file, cause), isDamage(cause), cause);
     }
 
-    /** Whether it is about what is in the file, and will be so again. */
+    /** Returns whether the file's content is at fault, so that the error will recur. */
     static boolean isDamage(SQLException cause) {
         return cause.getErrorCode() == CORRUPT || cause.getErrorCode() == NOT_A_DATABASE;
     }
@@ -30,12 +30,13 @@ final class SqliteFailure {
     private static String remedy(Path file, SQLException cause) {
         return switch (cause.getErrorCode()) {
             case CORRUPT, NOT_A_DATABASE -> DamagedTreeException.REMEDY;
-            case BUSY, LOCKED -> "end what has " + file + " open ('fuser " + file + "' tells), and try again";
-            case NO_MEMORY -> "free memory on this machine, and try again";
+            case BUSY, LOCKED ->
+                "stop the program that has " + file + " open (see 'fuser " + file + "'), and try again";
+            case NO_MEMORY -> "free up memory on this machine, and try again";
             case READ_ONLY, CANNOT_OPEN ->
-                "check that " + file + " and its directory are there and may be written by this user";
-            case FULL -> "free space on the disk of " + file + ", and try again";
-            case INPUT_OR_OUTPUT -> "see in the kernel's log what is wrong with the disk of " + file;
+                "check that " + file + " and its directory exist and are writable by this user";
+            case FULL -> "free up space on the disk of " + file + ", and try again";
+            case INPUT_OR_OUTPUT -> "check the kernel log for errors on the disk of " + file;
             default -> "leave " + file + " as it is, and try again";
         };
     }

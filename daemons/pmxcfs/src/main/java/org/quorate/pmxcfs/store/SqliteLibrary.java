@@ -8,8 +8,8 @@ import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.LibraryLoaderUtil;
 
 /**
- * The native part of SQLite. By itself the driver unpacks it into the directory for temporary files, where a process that is killed leaves
- * it, anybody may write, and hardened machines let nothing be run.
+ * Loads SQLite's native library. By default the driver unpacks it into the temporary directory, where a killed process
+ * leaves it behind, any user may write, and hardened machines forbid execution.
  */
 final class SqliteLibrary {
     private static final String DIRECTORY = "org.sqlite.lib.path";
@@ -19,7 +19,7 @@ final class SqliteLibrary {
 
     private SqliteLibrary() {}
 
-    /** Loads it from memory, once, unless a place for it is given to the virtual machine. */
+    /** Loads the library from memory, once, unless a JVM property names its directory. */
     static synchronized void load() throws IOException {
         if (loaded || System.getProperty(DIRECTORY) != null) {
             return;

@@ -33,17 +33,18 @@ import org.quorate.clusterfs.tree.TreeStore;
 import org.sqlite.SQLiteDataSource;
 
 /**
- * {@code config.db}, open. One connection that belongs to one thread; another process must be kept away by a lock of its own
- * (spec 60 §1.3).
+ * An open {@code config.db}. It has one connection, which is confined to one thread. A separate lock must exclude other
+ * processes (spec 60 §1.3).
  *
- * <p>By itself, a change is one transaction in the write-ahead log; {@link JournaledDatabase} makes fewer of them. What was committed survives the end of the process at any instruction;
- * a machine that loses power may lose the last moments before it, as with the original, but never part of a change.
+ * <p>Used directly, each change is one transaction in SQLite's write-ahead log; {@link JournaledDatabase} batches them.
+ * A committed change survives a kill of the process at any point. As with pmxcfs, a power failure may lose the last
+ * changes, but never part of a change.
  */
 public final class TreeDatabase implements TreeStore, AutoCloseable {
     private static final FileName VERSION_ROW = FileName.of("__version__");
     private static final int BUSY_TIMEOUT_MILLIS = 10_000;
 
-    /** Two blanks before each column: the text is stored in the file. */
+    /** The schema. The two spaces before each column matter, because the text is stored in the file. */
     private static final String SCHEMA = "CREATE TABLE IF NOT EXISTS tree ("
             + "  inode INTEGER PRIMARY KEY NOT NULL,"
             + "  parent INTEGER NOT NULL CHECK(typeof(parent)=='integer'),"
@@ -56,7 +57,7 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
 
     private static final String LOAD = "SELECT inode, parent, version, writer, mtime, type, name, data FROM tree";
 
-    /** Names are bytes, and stay text in the file. */
+    /** Names are bound as bytes but stored as text. */
     private static final String REPLACE = "REPLACE INTO tree (inode, parent, version, writer, mtime, type, name, data)"
             + " VALUES (?, ?, ?, ?, ?, ?, CAST(? AS TEXT), ?)";
 
@@ -73,7 +74,7 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         this.identity = identity(file);
     }
 
-    /** What tells the file from any other that has its name; null if there is none. */
+    /** Returns the key that distinguishes the file from any other with its name, or null if there is no file. */
     private static @Nullable Object identity(Path file) {
         try {
             return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
@@ -82,20 +83,20 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** Whether the file that is open still has its name. */
+    /** Returns whether the open file still has its name. */
     boolean isInItsPlace() {
         return identity != null && identity.equals(identity(file));
     }
 
-    /** The file is somebody else's now: {@link #close} does not touch it. */
+    /** Keeps {@link #close} from touching the file, which has been replaced. */
     void leaveAsItIs() {
         writesInPlace = false;
     }
 
     /**
-     * Opens a data base, or makes an empty one.
+     * Opens a database, or creates an empty one.
      *
-     * @throws DatabaseException if the file is none, is damaged, or cannot be written
+     * @throws DatabaseException if the file is not a database, is damaged, or cannot be written
      */
     public static TreeDatabase open(Path file) throws DatabaseException {
         try {
@@ -103,7 +104,7 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         } catch (IOException e) {
             throw new DatabaseException(
                     "SQLite cannot be loaded: " + e.getMessage(),
-                    "name a directory with libsqlitejdbc.so to Java, by -Dorg.sqlite.lib.path in QUORATE_PMXCFS_JAVA_OPTIONS",
+                    "set -Dorg.sqlite.lib.path in QUORATE_PMXCFS_JAVA_OPTIONS to a directory with libsqlitejdbc.so",
                     e);
         }
         SQLiteDataSource source = new SQLiteDataSource();
@@ -113,9 +114,7 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
             connection = source.getConnection();
         } catch (SQLException e) {
             throw new DatabaseException(
-                    "splite3_open_v2 failed: " + e.getMessage(),
-                    "check that the directory of " + file + " is there",
-                    e);
+                    "splite3_open_v2 failed: " + e.getMessage(), "check that the directory of " + file + " exists", e);
         }
         try {
             return prepare(connection, file);
@@ -144,10 +143,10 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
             throw new DatabaseException("chmod failed: " + e.getMessage(), "check the owner of " + file, e);
         }
         database.step("PRAGMA synchronous=NORMAL", "unable to set synchronous mode");
-        String check = database.step("PRAGMA quick_check(1)", "unable to check the data base");
+        String check = database.step("PRAGMA quick_check(1)", "unable to check the database");
         if (check != null && !check.equals("ok")) {
             throw new DatabaseException(
-                    "the data base file is damaged: " + check.replace("\n", "; "),
+                    "the database file is damaged: " + check.replace("\n", "; "),
                     DamagedTreeException.REMEDY,
                     true,
                     null);
@@ -156,7 +155,7 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         return database;
     }
 
-    /** Runs a statement; its first value, or null if it has none. */
+    /** Runs a statement, and returns its first value or null if it has none. */
     private @Nullable String step(String sql, String failure) throws DatabaseException {
         try (Statement statement = connection.createStatement()) {
             if (!statement.execute(sql)) {
@@ -170,12 +169,12 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         }
     }
 
-    /** Whether nothing was ever stored here. */
+    /** Returns whether nothing was ever stored here. */
     public boolean isEmpty() throws DatabaseException {
         return step("SELECT inode FROM tree LIMIT 1", "select returned error") == null;
     }
 
-    /** Refuses a tree that does not fit into memory: to find out by reading it would end the process. */
+    /** Rejects a tree that does not fit into memory, because reading it would crash the process. */
     private void checkMemory(long available) throws DatabaseException {
         String sum = step(
                 "SELECT ifnull(sum(ifnull(length(data), 0) + %d), 0) FROM tree".formatted(Entry.OVERHEAD),
@@ -183,17 +182,17 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         long wanted = sum == null ? 0 : Long.parseLong(sum);
         if (wanted > available) {
             throw new DatabaseException(
-                    "the tree needs %d MiB of memory, and this process may use %d MiB for it"
+                    "the database needs %d MiB of memory, but this process may use only %d MiB for it"
                             .formatted(wanted >> 20, available >> 20),
-                    "give Java more, by -Xmx in QUORATE_PMXCFS_JAVA_OPTIONS or QUORATE_DAEMON_JAVA_OPTIONS");
+                    "raise -Xmx in QUORATE_PMXCFS_JAVA_OPTIONS or QUORATE_DAEMON_JAVA_OPTIONS");
         }
     }
 
     /**
-     * The tree that is stored, or a new one; every change of it is stored here.
+     * Loads the stored tree, or creates a new one. Every change to the tree is stored here.
      *
-     * @param stamp for a new tree, or one whose version is not stored
-     * @throws DatabaseException if what is stored is no tree; the reason has been logged
+     * @param stamp the stamp for a new tree, or for one whose version is not stored
+     * @throws DatabaseException if the stored rows do not form a tree; the reason has been logged
      */
     public Tree loadTree(LogSink log, Stamp stamp) throws DatabaseException {
         List<Row> rows;
@@ -205,7 +204,7 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         return tree(rows, this, log, stamp);
     }
 
-    /** The tree of rows, kept by {@code store}; the reason has been logged if they are none. */
+    /** Builds a tree from rows, backed by {@code store}. If the rows are invalid, the reason is logged. */
     static Tree tree(Collection<Row> rows, TreeStore store, LogSink log, Stamp stamp) throws DatabaseException {
         try {
             return rows.isEmpty() ? Tree.create(store, log, stamp) : Tree.load(rows, store, log, stamp);
@@ -252,9 +251,9 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
     }
 
     /**
-     * {@link Tree#checksum} of the tree that is stored, read row by row.
+     * Returns the {@link Tree#checksum} of the stored tree, reading row by row.
      *
-     * @throws DatabaseException if it cannot be read, or has a row that is none of a tree
+     * @throws DatabaseException if the tree cannot be read, or has an invalid row
      */
     public Checksum checksum() throws DatabaseException {
         RowChecksum sum = new RowChecksum();
@@ -274,7 +273,7 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
     @Override
     public void commit(Change change) throws StoreException {
         run("BEGIN", "begin transaction failed");
-        // Statements are prepared anew for each transaction: one that has failed cannot be used any more.
+        // Statements are prepared again for each transaction, because one that has failed cannot be reused.
         try (PreparedStatement delete = connection.prepareStatement(DELETE);
                 PreparedStatement replace = connection.prepareStatement(REPLACE)) {
             for (long inode : change.deleted()) {
@@ -313,13 +312,13 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         try {
             run("ROLLBACK", "rollback transaction failed");
         } catch (StoreException e) {
-            // A full disk makes the data base roll back by itself; what failed first is what counts.
+            // On a full disk SQLite rolls back by itself. The first failure is the one to report.
             failure.addSuppressed(e);
         }
         return failure;
     }
 
-    /** Which tree is in the file now, whoever has written it. */
+    /** Returns the version of the tree that is in the file now, whichever program wrote it. */
     TreeVersion version() throws DatabaseException {
         try (Statement statement = connection.createStatement();
                 ResultSet root = statement.executeQuery("SELECT version, writer, mtime FROM tree WHERE inode = 0")) {
@@ -345,12 +344,12 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
     }
 
     /**
-     * From now on pages are written into the file itself, once, with a rollback journal beside it during a transaction, and are on
-     * the disk when the transaction ends. A log would have each page written twice.
+     * Switches from WAL mode, which writes each page twice, to a rollback journal. Pages are then written once, into
+     * the file itself, and are on disk when the transaction ends.
      *
-     * @param busyTimeoutMillis how long another program that reads may hold a transaction up
-     * @throws DatabaseException if another program has the file open; then everything is as before, but for the timeout and that
-     *     what is written is on the disk
+     * @param busyTimeoutMillis how long another program that reads may delay a transaction
+     * @throws DatabaseException if another program has the file open; the mode is then unchanged, but the timeout
+     *     applies and writes are synced
      */
     void writeInPlace(int busyTimeoutMillis) throws DatabaseException {
         step("PRAGMA busy_timeout=" + busyTimeoutMillis, "unable to set the timeout");
@@ -358,19 +357,23 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
         String mode = step("PRAGMA journal_mode=DELETE", "unable to leave WAL mode");
         if (!"delete".equalsIgnoreCase(mode)) {
             throw new DatabaseException(
-                    "unable to leave WAL mode: the mode stays '" + mode + "'", "end what has " + file + " open");
+                    "unable to leave WAL mode: the mode stays '" + mode + "'",
+                    "stop the program that has " + file + " open");
         }
         writesInPlace = true;
     }
 
-    /** Has all transactions on the disk; nothing to do while pages are written in place. */
+    /** Writes all transactions to disk. There is nothing to do while pages are written in place. */
     void checkpoint() throws StoreException {
         if (!writesInPlace) {
             run("PRAGMA wal_checkpoint(TRUNCATE)", "checkpoint failed");
         }
     }
 
-    /** Writes everything into the one file and removes the log beside it; the file is in WAL mode, as the original leaves it. */
+    /**
+     * Writes everything into the database file and removes SQLite's log. The file is left in WAL mode, as pmxcfs leaves
+     * it.
+     */
     @Override
     public void close() throws DatabaseException {
         try (connection) {
@@ -380,7 +383,9 @@ public final class TreeDatabase implements TreeStore, AutoCloseable {
             }
         } catch (SQLException e) {
             throw new DatabaseException(
-                    "sqlite3_close failed: " + e.getMessage(), "nothing is lost: the next start reads the log, too", e);
+                    "sqlite3_close failed: " + e.getMessage(),
+                    "no data is lost: the next start also reads SQLite's log",
+                    e);
         }
     }
 }

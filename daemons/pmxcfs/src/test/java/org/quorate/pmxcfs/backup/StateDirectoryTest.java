@@ -26,13 +26,13 @@ import org.quorate.pmxcfs.store.DatabaseException;
 import org.quorate.pmxcfs.store.JournaledDatabase;
 import org.quorate.pmxcfs.store.TreeDatabase;
 
-/** A restore that ends after any step of it leaves nothing that a start takes for less than it was. */
+/** Checks that a restore that is interrupted after any step never lets a start load incomplete data. */
 class StateDirectoryTest {
     private static final LocalDateTime NOW = LocalDateTime.of(2026, 1, 2, 3, 4, 5);
     private static final Stamp STAMP = new Stamp(0, 1_795_334_209, 0);
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // set by JUnit
+    @SuppressWarnings("NullAway.Init") // JUnit sets this field.
     private Path directory;
 
     @SuppressWarnings("NullAway.Init")
@@ -40,12 +40,12 @@ class StateDirectoryTest {
 
     private int copies;
 
-    /** The process was killed. */
+    /** Simulates a kill of the process. */
     private static final class Killed extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Does so many steps, then ends. */
+    /** Performs a given number of steps, and is then killed. */
     private static class Limited extends NameChanges {
         private int left;
 
@@ -126,7 +126,7 @@ class StateDirectoryTest {
         }
     }
 
-    /** What a process of ours leaves that is killed: its data base lacks what is in its journal. */
+    /** Returns the files of a killed Quorate process, whose database lacks the changes in its write-ahead log. */
     private Path killedOfOurs() throws Exception {
         Path living = Files.createDirectory(directory.resolve("living"));
         Path killed = directory.resolve("killed");
@@ -142,7 +142,7 @@ class StateDirectoryTest {
         return killed;
     }
 
-    /** The same of the original: its last changes are in the write-ahead log. */
+    /** Returns the files of a killed pmxcfs, whose last changes are in SQLite's log. */
     private Path killedOfTheOriginals() throws Exception {
         Path living = Files.createDirectory(directory.resolve("living"));
         Path killed = directory.resolve("killed");
@@ -165,7 +165,7 @@ class StateDirectoryTest {
         return StoredTree.read(database).report().checksum();
     }
 
-    /** The tree that a start finds, or why it finds none. */
+    /** Returns the tree that a start finds, or the reason why it fails. */
     private static String start(Path database) {
         try (JournaledDatabase opened =
                 JournaledDatabase.open(database, JournaledDatabase.Settings.DEFAULT, LogSink.NONE)) {
@@ -173,15 +173,15 @@ class StateDirectoryTest {
         } catch (DatabaseException refused) {
             assertThat(refused).hasMessageStartingWith("a restore of " + database + " was interrupted: ");
             assertThat(refused.remedy())
-                    .startsWith(
-                            "finish it by 'quorate fs restore --database " + database + " " + database + ".restoring'");
+                    .startsWith("finish it with 'quorate fs restore --database " + database + " " + database
+                            + ".restoring'");
             return "refused";
         }
     }
 
     private static Path restored(Path database, Path from, NameChanges names) throws IOException, RefusedException {
         String said = new Restoration(database, null).run(from, NOW, names).getLast();
-        return Path.of(said.substring("what was there is kept: ".length()));
+        return Path.of(said.substring("the previous database is saved as ".length()));
     }
 
     private void endsAfterEachStep(Path killed, int leastSteps) throws Exception {
@@ -195,7 +195,7 @@ class StateDirectoryTest {
                 Path _ = restored(database, backup, new Limited(steps));
                 isDone = true;
             } catch (Killed end) {
-                // as if the process were no more
+                // This simulates the death of the process.
             }
             String start = start(database);
             found.add(start);
@@ -205,7 +205,7 @@ class StateDirectoryTest {
             if (start.equals("refused")) {
                 assertThat(catchThrowableOfType(RefusedException.class, () -> StoredTree.read(database)))
                         .hasMessageContaining("was interrupted")
-                        .hasMessageContaining("The way out: finish it by");
+                        .hasMessageContaining("To fix: finish it with");
                 Path kept = restored(database, fresh, new NameChanges());
                 assertThat(sum(kept)).as("kept after %d steps", steps).isEqualTo(before);
                 assertThat(start(database)).isEqualTo(after);
@@ -231,8 +231,8 @@ class StateDirectoryTest {
         String before = sum(copyOf(killed));
         Path database = copyOf(killed);
         assertThat(catchThrowableOfType(IOException.class, () -> restored(database, backup, new Failing(1))))
-                .hasMessage("the restore is not finished: config.db: Input/output error\n"
-                        + "Restore again when that is mended; until then pmxcfs does not start.");
+                .hasMessage("the restore is incomplete: config.db: Input/output error\n"
+                        + "Fix that and run the restore again; until then pmxcfs will not start.");
         assertThat(start(database)).isEqualTo("refused");
         assertThat(sum(restored(database, backup, new NameChanges()))).isEqualTo(before);
         assertThat(start(database)).isEqualTo(sum(backup));
@@ -244,7 +244,7 @@ class StateDirectoryTest {
         Path database = copyOf(killed);
         String before = sum(copyOf(killed));
         assertThat(catchThrowableOfType(IOException.class, () -> restored(database, backup, new Failing(0))))
-                .hasMessage("what is there cannot be kept under another name: config.db: Input/output error");
+                .hasMessage("cannot save the current database under another name: config.db: Input/output error");
         assertThat(start(database)).isEqualTo(before);
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.pmxcfs.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Texts of {@code corosync.conf} of three nodes n1, n2 and n3. */
+/** Builds {@code corosync.conf} texts for the three nodes n1, n2 and n3. */
 record ConfText(int version, String totem, int port, String nodes) {
     static final ConfText GOOD = new ConfText(1, "", 5405, node(1) + node(2) + node(3));
 
@@ -14,7 +14,7 @@ record ConfText(int version, String totem, int port, String nodes) {
         return new ConfText(other, totem, port, nodes);
     }
 
-    /** Lines of the totem section. */
+    /** Returns a copy with these lines in the totem section. */
     ConfText with(String lines) {
         return new ConfText(version, lines, port, nodes);
     }

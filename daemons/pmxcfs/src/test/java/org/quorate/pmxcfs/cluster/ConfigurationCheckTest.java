@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a machine may get as its {@code corosync.conf}, and what not. */
+/** Tests which texts may be installed as the local {@code corosync.conf}. */
 class ConfigurationCheckTest {
     private static final Candidate NONE = new Candidate(new byte[0]);
 
@@ -70,12 +70,12 @@ class ConfigurationCheckTest {
         assertThat(judgement.remarks())
                 .singleElement()
                 .asString()
-                .startsWith("taken nevertheless, as that is so of the present one, too: ");
+                .startsWith("accepted despite an error, because the current file has the same error: ");
         assertThat(judgement.graceSeconds()).isEqualTo(60);
         assertThat(judge("n1", changed, NONE).remarks())
                 .singleElement()
                 .asString()
-                .startsWith("taken nevertheless, as there is no other: ");
+                .startsWith("accepted despite an error, because there is no local file: ");
         assertThat(judge("n1", ConfText.GOOD.candidate(), NONE).remarks()).isEmpty();
     }
 
@@ -87,7 +87,7 @@ class ConfigurationCheckTest {
         assertThat(removed.remarks())
                 .singleElement()
                 .asString()
-                .startsWith("this node is in it no more")
+                .startsWith("this node is no longer listed in it")
                 .contains("No valid name found for local host");
         assertThat(judge(without.with("  token: 5\n  token_coefficient: 0\n")).refusal())
                 .contains("token timeout");
@@ -124,7 +124,7 @@ class ConfigurationCheckTest {
         assertThat(judgement.remarks())
                 .singleElement()
                 .asString()
-                .startsWith("the cluster engine needs a restart for it (");
+                .startsWith("corosync must be restarted to apply it (");
     }
 
     @Test

@@ -20,9 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.pmxcfs.cluster.Opinion.Stance;
 
-/** The machine's files of several nodes, whose engines hear each other by the port that their files say (spec 60 §8.3). */
+/**
+ * Tests the local files of several nodes, whose simulated corosyncs reach each other if their files name the same port
+ * (spec 60 §8.3).
+ */
 class CorosyncConfGuardTest {
-    /** Through which nobody is heard. */
+    /** A port on which no node can be reached. */
     private static final String BLOCKED = "5999";
 
     private static final Pattern PORT = Pattern.compile("mcastport: (\\d+)");
@@ -33,7 +36,7 @@ class CorosyncConfGuardTest {
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private long now = 1_000_000;
 
-    /** A machine with an engine, which says nothing unless it has a guard. */
+    /** A machine with corosync. It publishes no verdict unless it has a guard. */
     private final class Node implements CorosyncConfGuard.Engine, CorosyncConfGuard.Peers {
         final String name;
         final Path file;
@@ -148,7 +151,7 @@ class CorosyncConfGuardTest {
         return made;
     }
 
-    /** Three of ours, which run with the good one. */
+    /** Returns three Quorate nodes that run with the good file. */
     private List<Node> three() throws IOException {
         List<Node> all = List.of(node("n1"), node("n2"), node("n3"));
         all.forEach(each -> each.guard.follow(ConfText.GOOD.bytes(), true, now));
@@ -157,7 +160,7 @@ class CorosyncConfGuardTest {
         return all;
     }
 
-    /** All guards get it, the first changed it. */
+    /** Passes a file to all guards, as a change made by the first node. */
     private void change(List<Node> all, byte[] content) {
         all.forEach(each -> each.guard.follow(content, each == all.getFirst(), now));
     }
@@ -232,7 +235,10 @@ class CorosyncConfGuardTest {
         assertThat(all).extracting(each -> each.reloads).containsExactly(1, 0, 0);
     }
 
-    /** Changes the file on the first two nodes and reloads. The third engine reads its old file again, and its node is returned. */
+    /**
+     * Changes the file on the first two nodes and reloads. The third corosync reads its old file again, and its node is
+     * returned.
+     */
     private Node missReload(List<Node> all, byte[] changed) {
         change(all.subList(0, 2), changed);
         pass(6);
@@ -250,13 +256,13 @@ class CorosyncConfGuardTest {
         pass(3);
 
         assertThat(late.running).isEqualTo(changed);
-        assertThat(late.lines.getLast()).contains("version 2 is reloaded", "still runs with version 1");
+        assertThat(late.lines.getLast()).contains("reloading corosync.conf version 2", "still runs with version 1");
         pass(100);
         assertThat(all).extracting(each -> each.reloads).containsExactly(1, 0, 1);
         assertThat(all).extracting(Node::stance).containsOnly(Stance.KEPT);
     }
 
-    /** Nodes that run Proxmox's pmxcfs publish no opinion. */
+    /** Nodes that run Proxmox's pmxcfs publish no verdict. */
     @Test
     void aMissedReloadIsRepeatedWithoutOpinionsOfOthers() throws IOException {
         List<Node> all = List.of(node("n1"), node("n2"), node("n3"));
@@ -307,7 +313,7 @@ class CorosyncConfGuardTest {
         assertThat(all).extracting(each -> each.reloads).containsOnly(0);
     }
 
-    /** The reload would make the other node's engine read a file that the cluster has not agreed on. */
+    /** The reload would make the other node's corosync read a file that the cluster has not agreed on. */
     @Test
     void aMissedReloadWaitsWhileAnotherNodeHasANewerFile() throws IOException {
         List<Node> all = three();
@@ -365,7 +371,7 @@ class CorosyncConfGuardTest {
         assertThat(late.reloads).isEqualTo(1);
     }
 
-    /** By which whoever has changed it knows when to go on. */
+    /** The caller that changed the file uses this to know when to continue. */
     @Test
     void itIsSettledWhenTheEngineRunsWithItOrWillNot() throws IOException {
         List<Node> all = three();
@@ -396,7 +402,7 @@ class CorosyncConfGuardTest {
         assertThat(first.isSettled()).as("the engine refuses to reload").isTrue();
     }
 
-    /** It was started with a file of its own: nobody waits for what never comes. */
+    /** corosync was started with a different file, and the caller must not wait for a reload that never comes. */
     @Test
     void itIsSettledWhenTheEngineReadsAnotherFile() throws IOException {
         List<Node> all = three();
@@ -408,10 +414,10 @@ class CorosyncConfGuardTest {
         assertThat(all.getFirst().guard.isSettled()).isTrue();
         pass(70);
         assertThat(all.getFirst().lines)
-                .filteredOn(line -> line.contains("does it read"))
+                .filteredOn(line -> line.contains("check that it reads"))
                 .singleElement()
                 .asString()
-                .contains("the cluster engine has reloaded, and runs with version 1 instead of 2");
+                .contains("corosync has reloaded, but runs with version 1 instead of 2");
     }
 
     @Test
@@ -430,9 +436,9 @@ class CorosyncConfGuardTest {
             assertThat(each.stance()).isEqualTo(Stance.REFUSED);
             assertThat(each.lines)
                     .singleElement()
-                    .isEqualTo("CRIT corosync.conf of version 2 is not taken, '" + each.file
-                            + "' stays as it is: parse error in config: The token timeout parameter (5 ms) may not be less than"
-                            + " (30 ms). (the way out: correct it in the tree and raise config_version)");
+                    .isEqualTo("CRIT corosync.conf version 2 was not installed, and '" + each.file
+                            + "' is unchanged: parse error in config: The token timeout parameter (5 ms) may not be less than"
+                            + " (30 ms). (to fix: correct /etc/pve/corosync.conf and raise config_version)");
         }
         byte[] good = ConfText.GOOD.withVersion(3).with("  token: 5000\n").bytes();
         change(all, good);
@@ -460,16 +466,16 @@ class CorosyncConfGuardTest {
             assertThat(each.stance()).isEqualTo(Stance.WITHDRAWN);
             assertThat(each.reloads).isZero();
             assertThat(each.lines.getLast())
-                    .startsWith("CRIT corosync.conf of version 2 is not reloaded, and version 1 is in '" + each.file
-                            + "' again: ")
-                    .contains("n3 refuses it: Could not open key");
+                    .startsWith("CRIT corosync.conf version 2 was rolled back before the reload, and version 1 is in '"
+                            + each.file + "' again: ")
+                    .contains("n3 rejected it: Could not open key");
         }
-        // as at each change of the members
+        // This happens at each membership change.
         all.getFirst().guard.follow(changed.content(), false, now);
         pass(5);
         assertThat(all.getFirst().file).hasBinaryContent(ConfText.GOOD.bytes());
         assertThat(all.getFirst().lines.getLast())
-                .contains("has refused or taken back version 2")
+                .contains("has rejected or rolled back version 2")
                 .contains("raise config_version");
         byte[] next = ConfText.GOOD.withVersion(3).bytes();
         change(all, next);
@@ -480,7 +486,7 @@ class CorosyncConfGuardTest {
         }
     }
 
-    /** Else both parts of a broken ring could have quorum. */
+    /** Otherwise a split brain could result. */
     @Test
     void whatChangesVotesIsNotTakenBack() throws IOException {
         List<Node> all = three();
@@ -495,7 +501,8 @@ class CorosyncConfGuardTest {
             assertThat(each.state().quorate()).isFalse();
             assertThat(each.file).hasBinaryContent(larger);
             assertThat(each.lines)
-                    .contains("NOTICE corosync.conf of version 2 changes votes: it is not taken back by itself");
+                    .contains(
+                            "NOTICE corosync.conf version 2 changes the votes, so it will not be rolled back automatically");
         }
     }
 
@@ -533,7 +540,7 @@ class CorosyncConfGuardTest {
         assertThat(one.takenBack()).doesNotExist();
     }
 
-    /** As it was when this node was cut off, took it back and was restarted. */
+    /** This is the state after the node was partitioned, rolled the file back and was restarted. */
     @Test
     void whatOthersKeepIsTakenAfterAll() throws IOException {
         List<Node> all = three();
@@ -553,7 +560,7 @@ class CorosyncConfGuardTest {
         assertThat(one.takenBack()).doesNotExist();
     }
 
-    /** What the engine runs with is put back then, and what is known to be good if quorum is lost. */
+    /** A withdrawal restores the file that corosync runs with, and a loss of quorum restores the last good file. */
     @Test
     void twoChangesWithinAMinute() throws IOException {
         List<Node> all = three();
@@ -576,7 +583,7 @@ class CorosyncConfGuardTest {
         change(all, ConfText.GOOD.withVersion(5).withPort(5999).bytes());
         pass(40);
         for (Node each : all) {
-            assertThat(each.lines).anyMatch(line -> line.contains("quorum was lost with corosync.conf of version 5"));
+            assertThat(each.lines).anyMatch(line -> line.contains("quorum was lost with corosync.conf version 5"));
             assertThat(each.running).isEqualTo(ConfText.GOOD.bytes());
             assertThat(each.state().quorate()).isTrue();
         }
@@ -592,7 +599,7 @@ class CorosyncConfGuardTest {
         assertThat(late.file).hasBinaryContent(ConfText.GOOD.bytes());
         assertThat(late.takenBack()).hasBinaryContent(changed.content());
         assertThat(late.stance()).isEqualTo(Stance.WITHDRAWN);
-        assertThat(late.lines.getLast()).contains("n1 took it back: quorum was lost with it");
+        assertThat(late.lines.getLast()).contains("n1 rolled it back: quorum was lost with it");
     }
 
     @Test
@@ -611,7 +618,8 @@ class CorosyncConfGuardTest {
         assertThat(ours.reloads).isEqualTo(1);
         pass(0.25);
         assertThat(ours.reloads).isEqualTo(2);
-        assertThat(ours.lines).contains("WARNING corosync.conf of version 3 is reloaded without having heard from n3");
+        assertThat(ours.lines)
+                .contains("WARNING corosync.conf version 3 is being reloaded without confirmation from n3");
     }
 
     @Test
@@ -632,11 +640,11 @@ class CorosyncConfGuardTest {
             assertThat(each.state().quorate()).isTrue();
             assertThat(each.lines.getLast())
                     .startsWith(
-                            "CRIT quorum was lost with corosync.conf of version 2 and did not come back for 24 s: version 1 is in '"
-                                    + each.file + "' again and is reloaded");
+                            "CRIT quorum was lost with corosync.conf version 2 and did not return within 24 s: rolled back to version 1 in '"
+                                    + each.file + "' and reloading");
         }
         pass(200);
-        // a node that joins has all look at the tree's file again
+        // A joining node makes all nodes look at the tree's file again.
         all.forEach(each -> each.guard.follow(breaking, false, now));
         pass(10);
         byte[] good = ConfText.GOOD.withVersion(3).withPort(5407).bytes();
@@ -666,7 +674,7 @@ class CorosyncConfGuardTest {
         assertThat(cutOff.file).hasBinaryContent(changed);
         assertThat(cutOff.running).isEqualTo(changed);
         assertThat(cutOff.takenBack()).doesNotExist();
-        assertThat(cutOff.lines.getLast()).endsWith("again and is reloaded: the other nodes run with it");
+        assertThat(cutOff.lines.getLast()).endsWith("and is being reloaded: the other nodes run with it");
         assertThat(all).extracting(Node::stance).containsOnly(Stance.KEPT);
     }
 
@@ -679,6 +687,6 @@ class CorosyncConfGuardTest {
         Files.write(all.getFirst().file, byHand);
         pass(100);
         assertThat(all.getFirst().file).hasBinaryContent(byHand);
-        assertThat(all.getFirst().lines.getLast()).contains("was changed by somebody else meanwhile");
+        assertThat(all.getFirst().lines.getLast()).contains("was changed by another program in the meantime");
     }
 }

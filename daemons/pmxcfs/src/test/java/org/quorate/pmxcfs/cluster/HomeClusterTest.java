@@ -11,7 +11,7 @@ import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.pmxcfs.cluster.HomeCluster.Relation;
 
-/** Whose engine a file system works with. */
+/** Tests which cluster's corosync a file system accepts. */
 class HomeClusterTest {
     private static final byte[] KEY = {1, 2, 3};
     private static final byte[] OTHER_KEY = {4, 5, 6};
@@ -50,7 +50,7 @@ class HomeClusterTest {
         assertThat(again.name()).isEqualTo("ours");
     }
 
-    /** Two clusters may have one name; a cluster may get a new key or other nodes while a node is away. */
+    /** Two clusters may have the same name, and a cluster may get a new key or other nodes while a node is down. */
     @Test
     void whereTheKeyIsAnotherTheTreesHaveToTell() {
         start(true).remember(OURS, KEY);
@@ -77,7 +77,7 @@ class HomeClusterTest {
         assertThat(start(false).relationTo(OTHERS, KEY)).as("afterwards").isEqualTo(Relation.HOME);
     }
 
-    /** As the official procedures to join a cluster do it: without a data base. */
+    /** The official procedures join a cluster without a database. */
     @Test
     void whoBeginsWithANewTreeMayGoToAnotherCluster() {
         start(true).remember(OURS, KEY);

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.pmxcfs.cluster.Opinion.Stance;
 
-/** The key by which nodes tell each other what they think of a file. */
+/** Tests the status key with which nodes publish their verdict on a file. */
 class OpinionTest {
     private static final Candidate GOOD = ConfText.GOOD.candidate();
 
@@ -44,13 +44,13 @@ class OpinionTest {
     @Test
     void whoRunsWithItOutweighsWhoRefusesIt() {
         Opinion refused = Opinion.of(GOOD, Stance.REFUSED, "no key");
-        Opinion withdrawn = Opinion.of(GOOD, Stance.WITHDRAWN, "b refuses it");
+        Opinion withdrawn = Opinion.of(GOOD, Stance.WITHDRAWN, "b rejected it");
         Opinion willing = Opinion.of(GOOD, Stance.WILLING, "");
         Opinion ofAnother = Opinion.of(ConfText.GOOD.withVersion(2).candidate(), Stance.REFUSED, "other");
         Map<String, Opinion> against = Map.of("b", refused, "c", withdrawn, "d", willing, "e", ofAnother);
-        assertThat(Opinion.objections(against, GOOD)).isEqualTo(Map.of("b", "refuses it: no key"));
+        assertThat(Opinion.objections(against, GOOD)).isEqualTo(Map.of("b", "rejected it: no key"));
         assertThat(Opinion.objections(Map.of("c", withdrawn, "d", willing), GOOD))
-                .isEqualTo(Map.of("c", "took it back: b refuses it"));
+                .isEqualTo(Map.of("c", "rolled it back: b rejected it"));
         Opinion kept = Opinion.of(GOOD, Stance.KEPT, "");
         assertThat(Opinion.objections(Map.of("b", refused, "c", kept), GOOD)).isEmpty();
     }

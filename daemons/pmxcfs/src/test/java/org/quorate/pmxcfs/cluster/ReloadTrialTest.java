@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.pmxcfs.cluster.Opinion.Stance;
 import org.quorate.pmxcfs.cluster.ReloadTrial.Step;
 
-/** When the cluster reloads, and when a node takes back what it has reloaded. */
+/** Tests when the cluster reloads, and when a node rolls a reload back. */
 class ReloadTrialTest {
     private static final int GRACE = 24;
     private static final Candidate OLD = ConfText.GOOD.candidate();
@@ -34,7 +34,7 @@ class ReloadTrialTest {
         return trial.observe(new ReloadTrial.Sight(now, engine, others));
     }
 
-    /** Seconds until the first step that is one, looking every half second. */
+    /** Returns the seconds until the first step other than WAIT, polling every half second. */
     private double until(Step expected, ReloadTrial trial, EngineState engine) {
         long start = now;
         while (now - start < 1_000_000) {
@@ -182,7 +182,7 @@ class ReloadTrialTest {
                 .isEqualTo(GRACE + 0.5);
     }
 
-    /** It came with the leader's tree: comments or paths differ from node to node, and no engine has read it. */
+    /** The file came with the leader's tree. Comments or paths differ between nodes, and no corosync has read it. */
     @Test
     void aTextWithTheSameVersionThatNobodyReloadsIsNotTheReason() {
         Candidate same = ConfText.GOOD.withPort(5407).candidate();

@@ -15,7 +15,7 @@ import org.quorate.clusterfs.message.ProcessId;
 import org.quorate.clusterfs.node.VoteRule;
 import org.quorate.clusterfs.status.ClusterInformation;
 
-/** Which members are enough to write. */
+/** Tests which members are enough to write. */
 class VoteRuleTest {
     private static final ClusterInformation CLUSTER = new ClusterInformation(
             "c",

@@ -31,7 +31,7 @@ import org.quorate.pmxcfs.owner.FileSystemThread;
 import org.quorate.pmxcfs.owner.LocalWriting;
 import org.quorate.pmxcfs.owner.WallClock;
 
-/** A tool at a file system that is not mounted. */
+/** Tests a client of the control socket on a file system that is not mounted. */
 class ControlServerTest {
     @TempDir
     private Path directory;
@@ -106,7 +106,7 @@ class ControlServerTest {
         assertThat(client.members()).contains("\"nodename\": \"n\"");
     }
 
-    /** As those of a node that has no mount, or of the original's data base. */
+    /** Such entries can come from a node without a mount, or from a pmxcfs database. */
     @Test
     void whatIsHiddenOnAMountIsHiddenFromTools() throws Exception {
         assertThat(thread.change(new Operation.MakeDirectory(TreePath.of("local")))
@@ -135,12 +135,13 @@ class ControlServerTest {
         assertRefused(() -> client.rename("d/f", "d"), 39);
         assertRefused(() -> client.put("x".repeat(1025), new byte[1]), 36);
         assertThatThrownBy(() -> client.put(".members", new byte[1]))
-                .hasMessage("'.members': generated: only .debug can be written, with 0 or 1 and the line's end");
+                .hasMessage(
+                        "'.members': generated files are read-only, except .debug, which accepts 0 or 1 and a newline");
         client.put(".debug", new byte[0]);
         assertThat(client.tree("")).extracting(Listing.Line::path).containsExactly("d", "d/f");
     }
 
-    /** Two tools that put one file: it is one's or the other's. */
+    /** If two clients put the same file, it ends up with the content of exactly one of them. */
     @Test
     void putsOfOneFileDoNotMix() throws Exception {
         byte[] ones = "1".repeat(500_000).getBytes(UTF_8);

@@ -33,8 +33,8 @@ import org.quorate.pmxcfs.owner.LocalWriting;
 import org.quorate.pmxcfs.owner.WallClock;
 
 /**
- * What the original answered on its mount, step by step, asked of ours by tools where there is no mount (spec 60 §6). A write into the
- * middle of a file is what it is without a mount: read, change, put.
+ * Replays the recorded answers of pmxcfs's mount through the control socket, step by step (spec 60 §6). Without a
+ * mount, a write into the middle of a file is a read, a modification and a put.
  */
 class RecordedToolTest {
     private static final Stamp STAMP = new Stamp(0, 1, 0);
@@ -84,7 +84,7 @@ class RecordedToolTest {
         assertThat(replayed).isEqualTo(222);
     }
 
-    /** A tree without a mount, and a tool at it. */
+    /** A tree without a mount, and a client connected to it. */
     private final class Served implements AutoCloseable {
         final FileSystemThread thread;
         final ControlServer server;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** One step of a recorded table, done by what {@code quorate fs} asks for. */
+/** Performs one step of a recorded table with the requests of {@code quorate fs}. */
 final class ToolStep {
     private static final Set<String> GENERATED =
             Set.of(".version", ".members", ".vmlist", ".rrd", ".clusterlog", ".debug");
@@ -50,7 +50,7 @@ final class ToolStep {
         return arguments.get(argument).asText().replace("{node}", node);
     }
 
-    /** Why the answer need not be the recorded one; empty if it has to be. */
+    /** Returns why the answer may differ from the recorded one, or an empty string if it must not. */
     String reasonToLeaveOut() {
         String result = step.get("result").asText();
         boolean ofDebug = path.equals(".debug");
@@ -78,7 +78,7 @@ final class ToolStep {
         return step.has("nondeterministic_value") && op.equals("write") ? "a write in pieces can end early" : "";
     }
 
-    /** In the form of {@link #perform}'s values. */
+    /** Returns the recorded value in the form that {@link #perform} returns. */
     @Nullable
     Object expected() {
         JsonNode value = step.get("value");
@@ -102,7 +102,7 @@ final class ToolStep {
         };
     }
 
-    /** What the step gives; null for those without a value. */
+    /** Performs the step and returns its value, or null if it has none. */
     @Nullable
     Object perform() throws IOException, RefusedException {
         switch (op) {
@@ -130,7 +130,7 @@ final class ToolStep {
     }
 
     private void removeAsRecorded() throws IOException, RefusedException {
-        // what the recorded call refuses to remove has to stay for the steps that follow
+        // An entry that the recorded call refused to remove has to stay for the following steps.
         if (!reasonToLeaveOut().startsWith("rm takes")) {
             client.remove(path);
         }
@@ -166,7 +166,7 @@ final class ToolStep {
         return line.path().substring(line.path().lastIndexOf('/') + 1);
     }
 
-    /** Of the entry among those of its directory. */
+    /** Returns the entry's line in the listing of its directory. */
     private Listing.Line line() throws IOException, RefusedException {
         int slash = path.lastIndexOf('/');
         String name = path.substring(slash + 1);

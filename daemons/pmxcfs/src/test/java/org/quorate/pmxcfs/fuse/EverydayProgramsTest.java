@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What people do in a directory. It works, or fails as it does on the original: there modes and owners are what they are, there are no
- * links, and only empty directories move (spec 60 §6.4).
+ * Runs common programs on the mount. Each works, or fails as it does on pmxcfs, where modes and owners are fixed, links
+ * do not exist, and only empty directories can be moved (spec 60 §6.4).
  */
 class EverydayProgramsTest {
     private static final int GROUP = 33;
@@ -24,7 +24,7 @@ class EverydayProgramsTest {
     private static final String NOT_PERMITTED = "Operation not permitted";
     private static final String DENIED = "Permission denied";
 
-    /** A directory with a file, and a directory with another. */
+    /** A directory with a file and a subdirectory that holds another file. */
     private Path source;
 
     private MountedTree mounted;
@@ -118,10 +118,15 @@ class EverydayProgramsTest {
         assertCopied("timed");
         assertTimeIsKept("timed/inner/b.conf");
         run("cp -a SOURCE all")
-                .refused(NOT_PERMITTED, "all/inner/b.conf", "all/inner", "all/a.conf", "all"); // their group stays
+                .refused(
+                        NOT_PERMITTED,
+                        "all/inner/b.conf",
+                        "all/inner",
+                        "all/a.conf",
+                        "all"); // The group of the files is unchanged.
         assertCopied("all");
         assertTimeIsKept("all/inner/b.conf");
-        run("cp -a all again").refused(NOT_PERMITTED, "again/inner", "again"); // no directory's mode can be set
+        run("cp -a all again").refused(NOT_PERMITTED, "again/inner", "again"); // The mode of a directory cannot be set.
         assertCopied("again");
         run("cp -a again/a.conf one").succeeded();
         run("cp -a again ../out && diff -r again ../out && diff -r plain SOURCE")
@@ -146,7 +151,7 @@ class EverydayProgramsTest {
 
     @Test
     void movesInAndOut() throws Exception {
-        // what comes from elsewhere is copied; that its owner and mode are not is said, and no failure
+        // A file from another file system is copied. mv warns that it cannot preserve the owner and mode, but succeeds.
         run("mv SOURCE/a.conf .").complained(NOT_PERMITTED, "ownership for './a.conf'", "permissions for './a.conf'");
         assertThat(source.resolve("a.conf")).doesNotExist();
         run("mv a.conf b.conf && mkdir d && mv b.conf d && mv d/b.conf ../").succeeded();
@@ -168,7 +173,7 @@ class EverydayProgramsTest {
         run("ln f hard").refused(NOT_PERMITTED, "hard' => 'f");
         run("ln -s f soft").refused("Function not implemented", "soft");
         run("mkfifo pipe").refused("Function not implemented", "pipe");
-        // first it asks for 0600, whatever mode is wanted then
+        // install first requests mode 0600, whichever mode it is asked for.
         run("install -m 640 f g").refused(NOT_PERMITTED, "g");
         run("install -d h/i").succeeded();
         assertThat(names("")).contains("h").doesNotContain("hard", "soft", "pipe");
@@ -193,7 +198,7 @@ class EverydayProgramsTest {
         run("echo changed > in/a.conf && rsync -rc --chmod=D755,F640 --delete SOURCE/ in/")
                 .succeeded();
         assertCopied("in");
-        // a file it makes under a name of its own is to have a mode of its own
+        // rsync tries to set a special mode on its temporary file.
         Programs.Outcome archive = run("rsync -a SOURCE/ archive/");
         assertThat(archive.status()).isEqualTo(23);
         assertThat(archive.complaints())
@@ -206,7 +211,7 @@ class EverydayProgramsTest {
     void aRenameIsAChange() throws Exception {
         run("echo x > f && touch -d @1700000000 f").succeeded();
         assertTimeIsKept("f");
-        // the kernel knows the old time for a second
+        // The kernel caches the old time for a second.
         run("mv f g && sleep 1.1 && test $(stat -c %Y g) -gt 1700000000").succeeded();
     }
 
@@ -261,7 +266,7 @@ class EverydayProgramsTest {
         run("rm -rf d").refused(DENIED, "d/inner/b.conf", "d/a.conf");
         run("mv f g").refused(DENIED, "f' to 'g");
         run("touch f").refused(DENIED, "f");
-        // opening alone changes nothing: it is the write that is refused
+        // Opening changes nothing, so it is the write that is refused.
         run("tee -a f < SOURCE/a.conf").refused(DENIED, "f");
         assertThat(run("sed -i s/x/y/ f").complaints())
                 .singleElement()
@@ -337,7 +342,7 @@ class EverydayProgramsTest {
             assertThat(in.status()).as(how).isNotZero();
             assertThat(in.complaints()).as(how).anyMatch(line -> line.contains(DENIED + " (13)"));
         }
-        // it tries to open what it could not make, and tells of that
+        // rsync tries to open the file that it could not create, and reports that error.
         assertThat(run("rsync --inplace SOURCE/a.conf new").status()).isEqualTo(23);
         assertThat(top.resolve("f")).hasContent("x\n");
         assertThat(names("")).containsExactlyInAnyOrderElementsOf(before);

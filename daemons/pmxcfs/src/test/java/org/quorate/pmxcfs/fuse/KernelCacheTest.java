@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** What the kernel keeps, under changes that it does not see: those of other nodes. */
+/** Tests the kernel's cache under changes that the kernel does not see, namely those of other nodes. */
 class KernelCacheTest {
     private static final int STEPS = 500;
     private static final int READERS = 3;
@@ -69,7 +69,7 @@ class KernelCacheTest {
         return new String(buffer.array(), 0, Math.max(0, file.read(buffer, 0)), UTF_8);
     }
 
-    /** Only what is read by the kernel's pages can be mapped as shared. */
+    /** Detects caching by mapping the file as shared, which works only if it is read through the page cache. */
     private boolean isCached(String name) throws Exception {
         int fd = SystemCalls.open(path(name).toString(), "RDONLY");
         try {
@@ -153,7 +153,7 @@ class KernelCacheTest {
         void take(int step) throws IOException;
     }
 
-    /** Takes the steps while others look; they are told how many are complete. */
+    /** Performs the writer's steps while readers run concurrently and receive the number of completed steps. */
     private static void whileOthersLook(Step writer, Step reader) throws Exception {
         AtomicInteger done = new AtomicInteger();
         Callable<Integer> looking = () -> {
@@ -183,7 +183,7 @@ class KernelCacheTest {
         }
     }
 
-    /** Each step changes a file of its own, which is at rest and so cached. */
+    /** Each step changes a separate file, which has not changed recently and is therefore cached. */
     @Test
     void nobodyReadsTheOldAfterTheNew() throws Exception {
         List<FileChannel> held = new ArrayList<>();
@@ -210,7 +210,7 @@ class KernelCacheTest {
         }
     }
 
-    /** The change comes when the file is open and not read yet. */
+    /** The change arrives when the file is open but has not been read yet. */
     @Test
     void aChangeWaitsForWhoHasJustOpenedTheFile() throws Exception {
         String old = "x".repeat(100);
@@ -252,7 +252,7 @@ class KernelCacheTest {
                 });
     }
 
-    /** Repeats a read that has failed as the manual allows: with ESTALE, after it was held up for a second. */
+    /** Repeats a read that has failed as the manual allows: with ESTALE, after it stalled for a second. */
     private static String readUnlessStalled(Path file) throws IOException {
         while (true) {
             long start = System.nanoTime();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** A real mount: what the recordings do not tell. */
+/** Tests on a real mount the behavior that the recordings do not cover. */
 class MountTest {
     private static final int GROUP = 33;
 
@@ -70,14 +70,14 @@ class MountTest {
         assertThat(SystemCalls.readlink(place + "/local")).isEqualTo("nodes/child");
         assertThatThrownBy(() -> MountedTree.local(place, "second", GROUP))
                 .isInstanceOf(MountException.class)
-                .hasMessageContaining("another file system of type fuse is mounted at " + place + " and works");
+                .hasMessageContaining("another file system of type fuse is mounted at " + place + " and is responding");
         child.destroyForcibly().waitFor();
         assertThatThrownBy(() -> SystemCalls.readlink(place + "/local")).hasMessageContaining("107");
         List<String> lines = new ArrayList<>();
         try (MountedTree mounted = MountedTree.local(place, "next", GROUP, lines)) {
             assertThat(SystemCalls.readlink(mounted.directory() + "/local")).isEqualTo("nodes/next");
         }
-        assertThat(lines).containsExactly("took away what a process that was killed left mounted at " + place);
+        assertThat(lines).containsExactly("removed the stale mount of a killed process at " + place);
     }
 
     @Test
@@ -90,7 +90,7 @@ class MountTest {
             assertThat(lines)
                     .containsExactly(
                             place
-                                    + " is not empty: what lies there is hidden below the mount, and stays: nodes/, storage.cfg");
+                                    + " is not empty; the mount hides these entries but does not delete them: nodes/, storage.cfg");
             lines.clear();
         }
         assertThat(place.resolve("storage.cfg")).hasContent("dir: local");
@@ -102,7 +102,7 @@ class MountTest {
                     .hasSize(1)
                     .first()
                     .asString()
-                    .endsWith("stays: a0, a1, a2, a3, a4, a5, a6, a7 and 3 more");
+                    .endsWith("does not delete them: a0, a1, a2, a3, a4, a5, a6, a7 and 3 more");
             lines.clear();
         }
     }
@@ -128,7 +128,10 @@ class MountTest {
         assertThatThrownBy(() -> SystemCalls.close(fd)).hasMessageContaining("107");
     }
 
-    /** Also what is no UTF-8, what looks like our own writing of it, and two names that differ in such a byte alone. */
+    /**
+     * The names include invalid UTF-8, a name that looks like the escaped form of it, and two names that differ only in
+     * such a byte.
+     */
     @Test
     void namesAreBytes() throws Exception {
         try (MountedTree mounted = MountedTree.local(place, "n", GROUP)) {
@@ -163,7 +166,7 @@ class MountTest {
         }
     }
 
-    /** While the kernel still has the size that the file had before another node changed it. */
+    /** The append happens while the kernel still caches the size that the file had before another node changed it. */
     @ParameterizedTest
     @ValueSource(strings = {"", "short\n", "this is longer than it was before\n"})
     void anAppendGoesToTheEndThatTheFileHas(String changed) throws Exception {

@@ -75,7 +75,7 @@ final class MountedTree implements AutoCloseable {
         return local(directory, node, group, new ArrayList<>());
     }
 
-    /** With a list of its own for what is logged, which otherwise has to be nothing. */
+    /** Mounts a tree and collects its log lines in a list. Without such a list, nothing may be logged. */
     static MountedTree local(Path directory, String node, int group, List<String> lines) throws Exception {
         Tree tree = newTree();
         return new MountedTree(
@@ -99,7 +99,7 @@ final class MountedTree implements AutoCloseable {
         return !diskFails;
     }
 
-    /** How often what is stored was to be on the disk itself. */
+    /** Returns how often a sync to disk was requested. */
     int timesForced() {
         return forced.get();
     }
@@ -108,7 +108,7 @@ final class MountedTree implements AutoCloseable {
         diskFails = true;
     }
 
-    /** Paths of all that is there. */
+    /** Returns the paths of all entries. */
     List<String> paths() {
         return paths(thread);
     }
@@ -148,6 +148,6 @@ final class MountedTree implements AutoCloseable {
         thread.close();
         assertThat(mount.isMounted()).isFalse();
         assertThat(failures).isEmpty();
-        assertThat(lines).allMatch(line -> line.startsWith("took away"));
+        assertThat(lines).allMatch(line -> line.startsWith("removed the stale mount"));
     }
 }

@@ -12,35 +12,35 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Programs of the machine, run in a directory.
+ * Runs the machine's programs in a directory.
  *
- * @param directory where they run
- * @param home for what they keep about their user
+ * @param directory the working directory
+ * @param home the home directory for the programs' own files
  */
 record Programs(Path directory, Path home) {
     private static final int PATIENCE_SECONDS = 60;
 
     /**
-     * How one ended.
+     * The result of a program.
      *
-     * @param status 0 if it is content
-     * @param output what it printed
-     * @param complaints lines of standard error
+     * @param status the exit status
+     * @param output its standard output
+     * @param complaints the lines of its standard error
      */
     record Outcome(int status, String output, List<String> complaints) {
-        /** It did all it was asked to. */
+        /** Asserts that the program succeeded without any error output. */
         void succeeded() {
             assertThat(complaints).isEmpty();
             assertThat(status).isZero();
         }
 
-        /** It said that these failed, each for this reason, and nothing else. */
+        /** Asserts that the program failed, and reported exactly these paths with this reason. */
         void refused(String reason, String... what) {
             complained(reason, what);
             assertThat(status).isNotZero();
         }
 
-        /** It said that of these, whatever became of the rest. */
+        /** Asserts that the program reported exactly these paths with this reason, whatever its exit status. */
         void complained(String reason, String... what) {
             assertThat(complaints).allMatch(line -> line.endsWith(reason)).hasSameSizeAs(what);
             for (String each : what) {
@@ -49,7 +49,7 @@ record Programs(Path directory, Path home) {
         }
     }
 
-    /** Skips the test that calls it unless the program is there. */
+    /** Skips the calling test unless the program is installed. */
     static void require(String program, String debianPackage) throws IOException, InterruptedException {
         Process look = new ProcessBuilder("sh", "-c", "command -v " + program)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -57,7 +57,7 @@ record Programs(Path directory, Path home) {
         assumeTrue(look.waitFor() == 0, program + " is not installed: install the package " + debianPackage);
     }
 
-    /** Runs a line of a shell. */
+    /** Runs a shell command line. */
     Outcome run(String line) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", line).directory(directory.toFile());
         Path errors = home.resolve("errors");

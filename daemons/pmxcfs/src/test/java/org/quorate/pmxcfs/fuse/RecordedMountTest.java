@@ -21,11 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** What the original answered on its mount, step by step, asked of ours by the same system calls (spec 60 §6). */
+/** Replays the recorded answers of pmxcfs's mount with the same system calls, step by step (spec 60 §6). */
 class RecordedMountTest {
     private static final int GROUP = 33;
 
-    /** The step in which the original shows the old text of a generated file (spec 60 §6.5). */
+    /** The step in which pmxcfs shows the old text of a generated file (spec 60 §6.5). */
     private static final int DEBUG_READ_BACK = 175;
 
     @TempDir
@@ -79,7 +79,7 @@ class RecordedMountTest {
                 mounted.change(new Operation.Create(TreePath.of(path)));
                 mounted.change(new Operation.Write(TreePath.of(path), 0, "changed\n".getBytes(UTF_8), false));
             }
-            // a directory that only root may enter would answer instead of the mount
+            // A directory that only root may enter would cause the errors instead of the mount.
             SystemCalls.chmod(directory.toString(), 0755);
             as(GROUP, GROUP, () -> replay("unprivileged-www-data", mounted, "pxn1"));
             as(65534, 65534, () -> replay("unprivileged-nobody", mounted, "pxn1"));
@@ -91,7 +91,7 @@ class RecordedMountTest {
         void run() throws Exception;
     }
 
-    /** In a thread that has the rights of another user. */
+    /** Runs work in a thread that has the rights of another user. */
     private static void as(int uid, int gid, Work work) throws InterruptedException {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         Thread thread = Thread.ofPlatform().start(() -> {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.pmxcfs.fuse.SystemCalls.Failed;
 import org.quorate.pmxcfs.fuse.SystemCalls.Stat;
 
-/** One step of a recorded table, done by system calls. */
+/** Performs one step of a recorded table with system calls. */
 final class RecordedStep {
     private static final int PAGE = 1 << 21;
     private static final int FIFO = 0010000;
@@ -37,7 +37,7 @@ final class RecordedStep {
         return path.isEmpty() ? mount.toString() : mount + "/" + path;
     }
 
-    /** What the step gives, in the words of the recordings; null for those without a value. */
+    /** Performs the step and returns its value in the form of the recordings, or null if it has none. */
     @Nullable
     Object perform() throws Failed {
         String path = op.equals("symlink") ? "" : path(0);

@@ -24,9 +24,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 
-/** The C library's calls on files, whose error numbers Java does not tell. Paths are bytes, as {@link SurrogateEscape} writes them. */
+/**
+ * Calls the C library's file functions, because Java does not expose their error numbers. Paths are bytes, as encoded
+ * by {@link SurrogateEscape}.
+ */
 final class SystemCalls {
-    /** A call failed. */
+    /** Thrown if a call fails. */
     static final class Failed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -81,7 +84,7 @@ final class SystemCalls {
         return ERRORS.getOrDefault(errno, "errno " + errno);
     }
 
-    /** What stat(2) shows, as the recordings have it. */
+    /** The fields of stat(2) that the recordings contain. */
     record Stat(int mode, int links, int uid, int gid, long size, long blocks, long mtime) {}
 
     private static long call(String name, int firstVariadic, MemoryLayout result, Object... arguments) throws Failed {
@@ -184,7 +187,7 @@ final class SystemCalls {
         call("ftruncate", 0, JAVA_INT, fd, size);
     }
 
-    /** Sets both times; null for now. */
+    /** Sets both times; null means the current time. */
     static void utime(String path, @Nullable Long seconds) throws Failed {
         onPath(path, (p, arena) -> {
             MemorySegment times = MemorySegment.NULL;
@@ -218,7 +221,7 @@ final class SystemCalls {
         call("flock", 0, JAVA_INT, fd, 2);
     }
 
-    /** At an offset, or where the file is if that is negative. */
+    /** Writes at an offset, or at the current position if the offset is negative. */
     static long write(int fd, long offset, byte[] data) throws Failed {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, data);
@@ -289,7 +292,7 @@ final class SystemCalls {
         }
     }
 
-    /** bsize, frsize, blocks, bfree, bavail, files, ffree, favail, then namemax. */
+    /** Returns bsize, frsize, blocks, bfree, bavail, files, ffree, favail and namemax. */
     static long[] statvfs(String path) throws Failed {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment fields = arena.allocate(112);
@@ -303,7 +306,7 @@ final class SystemCalls {
         }
     }
 
-    /** Names without the two that every directory has, sorted. */
+    /** Returns the sorted names, without {@code .} and {@code ..}. */
     static List<String> readdir(String path) throws Failed {
         TreeMap<String, String> names = new TreeMap<>();
         int fd = open(path, "RDONLY");

@@ -28,7 +28,10 @@ import org.quorate.pmxcfs.owner.FileSystemThread;
 import org.quorate.pmxcfs.owner.LocalWriting;
 import org.quorate.pmxcfs.owner.WallClock;
 
-/** Random calls, of this machine's kernel on a mount and of a tool on a tree without one: the same answers, step by step. */
+/**
+ * Makes the same random calls through the kernel on a mount and through the control socket on an unmounted tree, and
+ * compares the answers.
+ */
 class ToolsAnswerAsTheMountTest {
     private static final int CALLS = 1500;
     private static final int TREES = Integer.getInteger("quorate.seeds", 3);
@@ -122,15 +125,15 @@ class ToolsAnswerAsTheMountTest {
         TIME
     }
 
-    /** Never out of the mount. */
+    /** Returns a random path that never leaves the mount. */
     private static String path(SplittableRandom random) {
         StringBuilder path = new StringBuilder();
         int depth = 0;
         for (int names = random.nextInt(1, 5); names > 0; names--) {
             String name = NAMES.get(random.nextInt(NAMES.size()));
             depth += name.equals("..") ? -1 : name.equals(".") ? 0 : 1;
-            // the kernel is not asked for what is beside the mount, nor behind a link, where '..' leads elsewhere than
-            // its text says
+            // The path stays inside the mount, and avoids '..' after a link, where it leads elsewhere than its text
+            // suggests.
             if (depth >= 0) {
                 path.append(path.isEmpty() ? "" : random.nextInt(8) == 0 ? "//" : "/")
                         .append(name);
@@ -139,7 +142,7 @@ class ToolsAnswerAsTheMountTest {
             }
         }
         if (path.isEmpty()) {
-            // the mount itself is another file system's, too
+            // The mount point itself also belongs to another file system.
             path.append("a");
         }
         return path.append(random.nextInt(8) == 0 ? "/" : "").toString();

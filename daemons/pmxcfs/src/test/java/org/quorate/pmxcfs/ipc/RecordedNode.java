@@ -26,13 +26,13 @@ import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 import org.quorate.pmxcfs.owner.FileSystemThread;
 
-/** A node of three with the tree and the status that the one had of which requests were recorded. */
+/** One node of three, with the tree and the status of the node whose requests were recorded. */
 final class RecordedNode implements AutoCloseable {
     static final int RECORDED_AT = 1795333202;
 
     private static final Stamp STAMP = new Stamp(1, RECORDED_AT, 0);
 
-    /** What it sent to the status group: subtype and body. */
+    /** A message that the node sent to the status group. */
     record Sent(int subtype, byte[] body) {}
 
     private final List<Sent> sent = Collections.synchronizedList(new ArrayList<>());
@@ -157,7 +157,7 @@ final class RecordedNode implements AutoCloseable {
         }
     }
 
-    /** Makes the file or gives it another content. */
+    /** Creates the file or replaces its content. */
     void file(String path, String content) {
         TreePath place = TreePath.of(path);
         if (thread.ask(view -> view.tree().find(place) == null)) {

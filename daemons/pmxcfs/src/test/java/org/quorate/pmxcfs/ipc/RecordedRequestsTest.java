@@ -17,7 +17,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.message.LogEntry;
 import org.quorate.clusterfs.message.StatusUpdate;
 
-/** Requests that clients made of the original, and what it answered (spec 60 §7). */
+/** Replays recorded client requests, and compares the answers with those of pmxcfs (spec 60 §7). */
 class RecordedRequestsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HexFormat HEX = HexFormat.of();
@@ -65,7 +65,7 @@ class RecordedRequestsTest {
         return new String(start, UTF_8).replace('\0', '.');
     }
 
-    /** Counters that depend on all that happened before, and orders that are nobody's promise, are taken out. */
+    /** Removes the counters that depend on earlier activity, and any ordering that is not guaranteed. */
     private static String comparable(int id, byte[] data) {
         String text = new String(data, UTF_8);
         return switch (id) {
@@ -103,7 +103,7 @@ class RecordedRequestsTest {
             assertThat(node.sent())
                     .filteredOn(sent -> sent.subtype() == LogEntry.SUBTYPE)
                     .hasSize(6);
-            // each that was accepted, with the removals
+            // Every accepted update is sent, including removals.
             assertThat(node.sent())
                     .filteredOn(sent -> sent.subtype() == StatusUpdate.SUBTYPE)
                     .hasSize(13);
@@ -113,7 +113,7 @@ class RecordedRequestsTest {
         }
     }
 
-    /** The configuration was not recorded: it is made after what the specification says of it. */
+    /** The configuration was not recorded, so it is built from the specification's description. */
     @Test
     void ofRepeatedProperties() throws Exception {
         try (RecordedNode node = new RecordedNode()) {

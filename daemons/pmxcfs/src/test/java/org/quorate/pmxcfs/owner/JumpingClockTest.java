@@ -17,7 +17,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** The machine's clock is set, forwards and backwards: nothing but shown times follows it. */
+/** Checks that setting the clock forwards or backwards affects nothing but displayed times. */
 class JumpingClockTest {
     private static final int NOW = 1_795_334_209;
     private static final TreePath LOCK = TreePath.of("priv/lock/l");
@@ -26,10 +26,10 @@ class JumpingClockTest {
     private long elapsed = 1000;
     private final List<Long> upkeep = new ArrayList<>();
 
-    @SuppressWarnings("NullAway.Init") // before each test
+    @SuppressWarnings("NullAway.Init") // It is set before each test.
     private Tree tree;
 
-    @SuppressWarnings("NullAway.Init") // before each test
+    @SuppressWarnings("NullAway.Init") // It is set before each test.
     private Writing writing;
 
     @BeforeEach

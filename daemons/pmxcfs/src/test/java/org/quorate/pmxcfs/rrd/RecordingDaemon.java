@@ -17,7 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** In the place of rrdcached: keeps the lines it is sent, and answers as it is told to. */
+/** Stands in for rrdcached: it records the lines that it receives, and answers as configured. */
 final class RecordingDaemon implements AutoCloseable {
     private final ServerSocketChannel listener;
     private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
@@ -42,7 +42,7 @@ final class RecordingDaemon implements AutoCloseable {
                     }
                 }
             } catch (IOException over) {
-                // the next one, or the end
+                // The loop continues with the next client, or ends.
             }
         }
     }

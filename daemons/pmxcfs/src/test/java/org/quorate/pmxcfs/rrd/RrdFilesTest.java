@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of round robin data bases, by a recorded rrdcached and by the real programs. */
+/** Tests the writing of RRD files with a fake rrdcached and with the real programs. */
 class RrdFilesTest {
     private static final String GAUGE = ":GAUGE:120:0:U";
     private static final String DERIVE = ":DERIVE:120:0:U";
@@ -121,7 +121,8 @@ class RrdFilesTest {
         }
         assertThat(lines).hasSize(4).startsWith("[status] crit: RRD update error: unknown/wrong key nonsense/n1");
         assertThat(lines.get(3))
-                .startsWith("[status] notice: RRD update error " + directory + "/db/pve-storage-9.0/n1/s: no time");
+                .startsWith("[status] notice: RRD update error " + directory
+                        + "/db/pve-storage-9.0/n1/s: expected a timestamp");
     }
 
     @Test
@@ -133,8 +134,8 @@ class RrdFilesTest {
             files.sampled("pve-storage-9.0/n1/s", "1001:1:2");
         }
         assertThat(lines)
-                .containsExactly("[status] notice: RRD files are not kept: nobody answers at " + directory
-                        + "/socket, and " + directory + "/no-rrdtool is not installed");
+                .containsExactly("[status] notice: RRD files are not written: rrdcached is not listening at "
+                        + directory + "/socket, and " + directory + "/no-rrdtool is not installed");
     }
 
     @Test
@@ -216,10 +217,10 @@ class RrdFilesTest {
             await("rrdcached to listen", () -> Files.exists(directory.resolve("socket")));
             files.sampled("pve2-node/n1", "1:2:" + now + ":1:2:3:4:5:6:7:8:9:10:11:12");
             files.sampled("pve-vm-9.0/100", "1:name:running:0:" + now + ":1:2:3:4:5:6:7:8:9:10:11:12:13:14:15:16:17");
-            // older than what rrdcached holds back: then it goes into the file directly, as with the original
+            // This sample is older than what rrdcached has buffered, so it goes into the file directly, as with pmxcfs.
             files.sampled(
                     "pve-vm-9.0/100", "1:name:running:0:" + (now - 1) + ":1:2:3:4:5:6:7:8:9:10:11:12:13:14:15:16:17");
-            // rrdcached drops what it flushes while rrdtool has the file locked
+            // rrdcached drops what it flushes while rrdtool has the file locked.
             files.sampled("pve-storage-9.0/n1/next", now + ":100:50");
             await("the next sample's turn", () -> Files.exists(db.resolve("pve-storage-9.0/n1/next")));
             assertThat(lines)

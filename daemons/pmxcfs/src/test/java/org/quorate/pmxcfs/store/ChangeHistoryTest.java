@@ -25,14 +25,14 @@ import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.store.ChangeHistory.Content;
 import org.quorate.pmxcfs.store.ChangeHistory.Nothing;
 
-/** What the journal tells of what was. */
+/** Tests the file versions that the write-ahead log provides. */
 class ChangeHistoryTest {
     private static final TreePath PATH = TreePath.of("f");
 
     @TempDir
     private Path aside;
 
-    @SuppressWarnings("NullAway.Init") // before each test
+    @SuppressWarnings("NullAway.Init") // It is set before each test.
     private Path directory;
 
     @BeforeEach
@@ -111,17 +111,17 @@ class ChangeHistoryTest {
             assertThat(versions.stream().map(PathHistory.Version::writer)).containsExactly(1, 2, 3, 1, 2, 2, 3, 1);
             assertThat(versions.get(2).mtime()).isEqualTo(7);
             assertThat(versions.get(3).other()).isEqualTo("g");
-            assertThat(text(tree, 1)).isEqualTo("'f': its oldest version that is kept is 2");
+            assertThat(text(tree, 1)).isEqualTo("'f': the oldest retained version is 2");
             assertThat(text(tree, 2)).isEmpty();
             assertThat(text(tree, 4)).isEqualTo("one");
-            assertThat(text(tree, 5)).isEqualTo("'f': went to 'g' in version 5; before, it was 'f@4'");
+            assertThat(text(tree, 5)).isEqualTo("'f': was moved to 'g' in version 5; the previous version is 'f@4'");
             assertThat(text(tree, 7)).isEqualTo("two");
             assertThat(text(tree, 8)).isEqualTo("one");
-            assertThat(text(tree, 100)).isEqualTo("'f': was deleted in version 9; before, it was 'f@8'");
+            assertThat(text(tree, 100)).isEqualTo("'f': was deleted in version 9; the previous version is 'f@8'");
         }
     }
 
-    /** The file is older than the journal: its first change or removal puts what it was into it. */
+    /** The file is older than the log, so its first change or removal records its previous content. */
     @Test
     void whatWasThereBeforeTheJournalIsKeptWhenItIsReplaced() throws Exception {
         try (TreeDatabase original = TreeDatabase.open(file())) {
@@ -143,13 +143,13 @@ class ChangeHistoryTest {
             assertThat(versions(tree).stream().map(PathHistory.Version::kind))
                     .containsExactly(Kind.TOUCHED, Kind.DELETED);
         }
-        // and across an end and a start
+        // The version also survives a restart.
         try (JournaledDatabase database = open()) {
             assertThat(text(database.loadTree(new Stamp(0, 1, 0)), 4)).isEqualTo("of the original");
         }
     }
 
-    /** All kinds of changes, segments that come and go, exchanges: nothing that is told is wrong. */
+    /** Under all kinds of changes, segment rotation and exchanges, no reported version is wrong. */
     @Test
     void neverTellsWhatWasNot() throws Exception {
         int told = 0;
@@ -207,7 +207,7 @@ class ChangeHistoryTest {
             assertThat(versions.getFirst().kind()).isEqualTo(Kind.UNRECORDED);
             long oldest = versions.getFirst().version();
             assertThat(text(tree, oldest)).isEqualTo("text " + (oldest - 3));
-            assertThat(text(tree, oldest - 1)).isEqualTo("'f': its oldest version that is kept is " + oldest);
+            assertThat(text(tree, oldest - 1)).isEqualTo("'f': the oldest retained version is " + oldest);
             long bytes = 0;
             for (Path each : SegmentFiles.beside(file()).list()) {
                 bytes += Files.size(each);

@@ -110,6 +110,6 @@ class ConflictFilesTest {
 
         assertThatThrownBy(() -> missing.keep(tree, 2))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("cannot keep a copy of the tree next to");
+                .hasMessageContaining("cannot save a copy of this node's files next to");
     }
 }

@@ -22,7 +22,7 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Disks that really are full, or become read-only underneath; needs root, to mount them. */
+/** Tests real disks that are full or become read-only. It needs root to mount them. */
 class FaultyDisksTest {
     private static final Stamp STAMP = new Stamp(1, 1795334209, 0);
     private static final TreePath PATH = TreePath.of("f");
@@ -38,7 +38,7 @@ class FaultyDisksTest {
         return Files.createDirectories(directory.resolve("disk"));
     }
 
-    /** Whether the command succeeded. */
+    /** Runs a command and returns whether it succeeded. */
     private static boolean run(String... command) throws Exception {
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -90,7 +90,7 @@ class FaultyDisksTest {
             assertThat(result.errno()).isEqualTo(Errno.EIO);
             assertThat(lines.getFirst())
                     .isEqualTo("[database] crit: cannot write " + disk()
-                            + "/changes/0000000001.changes: No space left on" + " device (free space on its disk)");
+                            + "/changes/0000000001.changes: No space left on" + " device (free up space on that disk)");
             assertThat(tree.find(PATH))
                     .isNotNull()
                     .extracting(file -> file.size())
@@ -110,7 +110,10 @@ class FaultyDisksTest {
         }
     }
 
-    /** What a file system does that finds itself damaged. It has to be unmounted to be repaired, so the process ends meanwhile. */
+    /**
+     * A file system that detects damage becomes read-only. It has to be unmounted for repair, so the process ends in
+     * the meantime.
+     */
     @Test
     void aDiskThatBecomesReadOnlyIsToldAndTheTreeIsStillRead() throws Exception {
         Path image = directory.resolve("image");
@@ -125,20 +128,20 @@ class FaultyDisksTest {
         assertThat(tree.apply(new Operation.Create(PATH), STAMP).isOk()).isTrue();
         assertThat(write(tree, 5000).isOk()).isTrue();
         sum = tree.checksum();
-        // What is not on the disk yet is lost with it, as when the power fails.
+        // Data that is not on disk yet is lost, as in a power failure.
         boolean _ = database.sync();
         Files.writeString(trigger, "1\n");
         assertThat(write(tree, 6000).errno()).isEqualTo(Errno.EIO);
         assertThat(lines)
                 .containsExactly("[database] crit: cannot write " + disk()
-                        + "/changes/0000000001.changes: Read-only file system (see in the kernel's log why its disk became"
-                        + " read-only, and mount it writable again)");
+                        + "/changes/0000000001.changes: Read-only file system (check the kernel log for why the disk became"
+                        + " read-only, then remount it read-write)");
         assertThat(tree.tryStoreAgain()).isFalse();
         assertThat(tree.checksum()).isEqualTo(sum);
         for (int second = 0; second < 70; second++) {
             database.tick(second);
         }
-        assertThat(lines).hasSize(2).last().asString().contains("config.db: ").contains("nothing is lost");
+        assertThat(lines).hasSize(2).last().asString().contains("config.db: ").contains("no data is lost");
         assertThat(catchThrowable(database::close)).isInstanceOf(DatabaseException.class);
         assertThat(run("umount", disk().toString())).isTrue();
         boolean _ = run("fsck.ext4", "-y", image.toString());
@@ -148,7 +151,7 @@ class FaultyDisksTest {
         }
     }
 
-    /** Name of the block device that is mounted. */
+    /** Returns the name of the mounted block device. */
     private String device() throws IOException {
         String mounted = disk().toRealPath().toString();
         return Files.readAllLines(Path.of("/proc/self/mounts")).stream()

@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Directories for tests that write much and have no use for a disk that keeps it. */
+/** Provides directories in memory for tests that write a lot and need no durability. */
 final class InMemory {
     private static final Path MEMORY = Path.of("/dev/shm");
 
     private InMemory() {}
 
-    /** A new directory in memory, or below {@code otherwise} where there is none to be had. */
+    /** Creates a directory in memory, or below {@code otherwise} if that is not possible. */
     static Path directory(Path otherwise) throws IOException {
         return Files.createTempDirectory(Files.isWritable(MEMORY) ? MEMORY : otherwise, "quorate-test");
     }

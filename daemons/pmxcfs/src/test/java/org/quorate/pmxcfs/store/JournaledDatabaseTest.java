@@ -34,11 +34,11 @@ import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** The journal beside the data base: what survives what. */
+/** Tests which changes the write-ahead log preserves under which failures. */
 class JournaledDatabaseTest {
     private static final Stamp STAMP = new Stamp(1, 1795334209, 0);
     private static final JournaledDatabase.Settings SETTINGS = JournaledDatabase.Settings.DEFAULT;
-    /** Small enough that all that happens to segments happens to a few changes. */
+    /** Settings so small that a few changes trigger everything that can happen to segments. */
     private static final JournaledDatabase.Settings SMALL = new JournaledDatabase.Settings(60, 3000, 8000);
 
     private final List<String> lines = new ArrayList<>();
@@ -81,7 +81,7 @@ class JournaledDatabaseTest {
         return open(new Disk());
     }
 
-    /** The files as a killed process leaves them, elsewhere. */
+    /** Copies the files to another directory, as a killed process would leave them. */
     private static Path copy(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path each : all.toList()) {
@@ -102,7 +102,10 @@ class JournaledDatabaseTest {
         }
     }
 
-    /** Looks at the files at every moment at which a process may end: around each call, and with a part of a write done. */
+    /**
+     * Inspects the files at every point at which a process may be killed: around each call, and in the middle of a
+     * write.
+     */
     private static final class WatchedDisk extends Disk {
         private final Path directory;
         private final Path elsewhere;
@@ -198,7 +201,7 @@ class JournaledDatabaseTest {
         assertThat(lines).isEmpty();
     }
 
-    /** Fails where it is told to, as a disk does: with a part of a write done, perhaps. */
+    /** Fails on request as a disk does, possibly after a partial write. */
     private static final class FaultyDisk extends Disk {
         private boolean fails;
         private boolean cannotCut;
@@ -244,7 +247,7 @@ class JournaledDatabaseTest {
         }
     }
 
-    /** After an end, clean or not, the original finds its own file: schema, rows and settings. */
+    /** After a clean or unclean exit, the file has the schema, rows and settings that pmxcfs expects. */
     @Test
     void leavesWhatTheOriginalWouldHave() throws Exception {
         Stamp recorded = new Stamp(0, 1795334209, 0);
@@ -280,7 +283,7 @@ class JournaledDatabaseTest {
         assertThat(lines).isEmpty();
     }
 
-    /** Whether or not what was written of a record could be cut off again: it counts for nothing. */
+    /** A partly written record is ignored, whether or not it could be truncated. */
     @Test
     void whatADiskDoesNotTakeIsRefusedAndNothingElseSuffers() throws Exception {
         for (boolean cannotCut : new boolean[] {false, true}) {
@@ -297,7 +300,7 @@ class JournaledDatabaseTest {
                         .isEqualTo(Errno.EIO);
                 assertThat(lines)
                         .containsExactly("[database] crit: cannot write " + segment(1)
-                                + ": No space left on device (free space on its disk)");
+                                + ": No space left on device (free up space on that disk)");
                 assertThat(tree.tryStoreAgain()).isFalse();
                 assertThat(tree.checksum()).isEqualTo(sum);
                 assertThat(sum(copy(directory, Files.createTempDirectory(aside, "killed"))))
@@ -330,8 +333,8 @@ class JournaledDatabaseTest {
             done(tree, write("f", "text"));
             assertThat(lines)
                     .containsExactly("[database] crit: " + file() + ": commit transaction failed: disk I/O error"
-                            + " (nothing is lost: " + directory.resolve("changes")
-                            + " has what it lacks; tried again every 5 s)");
+                            + " (no data is lost: the changes are in " + directory.resolve("changes")
+                            + "; retrying every 5 s)");
             assertThat(stored()).isNull();
             assertThat(sum(copy(directory, Files.createTempDirectory(aside, "killed"))))
                     .isEqualTo(tree.checksum());
@@ -342,7 +345,7 @@ class JournaledDatabaseTest {
         }
     }
 
-    /** Entry f of the data base alone, as another program sees it. */
+    /** Returns entry f from the database alone, as another program sees it. */
     private @Nullable Entry stored() throws Exception {
         Path copied = Files.createTempDirectory(aside, "alone").resolve("config.db");
         Files.copy(file(), copied);
@@ -410,7 +413,9 @@ class JournaledDatabaseTest {
                 .isEqualTo("rwx------");
     }
 
-    /** Killed with changes in the journal only; the original goes on with the data base it finds. */
+    /**
+     * The process is killed with changes only in the log, and pmxcfs then continues with the database that it finds.
+     */
     @Test
     void whatAnotherProgramDidInBetweenStays() throws Exception {
         Path killed;
@@ -431,16 +436,17 @@ class JournaledDatabaseTest {
             assertThat(database.loadTree(STAMP).checksum()).isEqualTo(sum);
         }
         assertThat(lines)
-                .containsExactly("[database] notice: the journal " + killed.resolveSibling("changes/0000000001.changes")
-                        + " is not applied: it begins at version 1 (node 1, time 1795334209) and ends at 4 (node 1, time"
-                        + " 1795334209), and the data base is at version 4 (node 0, time 5) of another past (another"
-                        + " program has written the data base; kept as history)");
+                .containsExactly(
+                        "[database] notice: the write-ahead log " + killed.resolveSibling("changes/0000000001.changes")
+                                + " was not replayed: it covers versions 1 (node 1, time 1795334209) to 4 (node 1, time"
+                                + " 1795334209), but the database is at the unrelated version 4 (node 0, time 5) (another"
+                                + " program wrote the database; the log is kept for its file versions)");
         assertThat(killed.resolveSibling("changes/0000000001.changes")).exists();
         lines.clear();
         assertThat(sum(Objects.requireNonNull(killed.getParent()))).isEqualTo(sum);
     }
 
-    /** Somebody puts a copy from before in the place of the data base: that is what he wants, not what came after it. */
+    /** An operator who replaces the database with an older copy wants that copy, without the later changes. */
     @Test
     void aDataBaseFromBeforeIsNotBroughtUpToDate() throws Exception {
         Path before = aside.resolve("before.db");
@@ -460,12 +466,12 @@ class JournaledDatabaseTest {
                 assertThat(tree.find(TreePath.of("kept" + lag))).isNotNull();
                 assertThat(tree.find(TreePath.of("later" + lag))).isNull();
             }
-            assertThat(lines).singleElement().asString().contains("is not applied");
+            assertThat(lines).singleElement().asString().contains("was not replayed");
             lines.clear();
         }
     }
 
-    /** The same after a kill, when the copy is just what the data base had before the changes that nobody wants any more. */
+    /** The same holds after a kill, when the copy is exactly the database as it was before the unwanted changes. */
     @Test
     void aCopyPutBackAfterAKillHolds() throws Exception {
         for (long lag : new long[] {60, 0}) {
@@ -503,13 +509,13 @@ class JournaledDatabaseTest {
                     assertThat(tree.find(TreePath.of("too" + names))).isNotNull();
                     assertThat(tree.find(TreePath.of("later" + names))).isNull();
                 }
-                assertThat(lines).singleElement().asString().contains("is not applied");
+                assertThat(lines).singleElement().asString().contains("was not replayed");
                 lines.clear();
             }
         }
     }
 
-    /** Put back under a running process, a copy is not mixed with what the process goes on to do. */
+    /** A copy that is put back under a running process is not mixed with the process's later changes. */
     @ParameterizedTest
     @ValueSource(strings = {"written over it", "renamed to it"})
     void aCopyPutBackWhileItIsInUseHoldsFromTheNextStartOn(String way) throws Exception {
@@ -535,15 +541,15 @@ class JournaledDatabaseTest {
             assertThat(lines)
                     .containsExactly(
                             "[database] crit: " + file()
-                                    + " was replaced or removed while it was in use, at version 5 (node 1, time 1795334209). What is there"
-                                    + " now stays as it is, and is the tree from the next start on (the way out, if the present tree is to"
-                                    + " stay: 'quorate fs backup FILE' now, and 'quorate fs restore FILE' when this process has ended)");
+                                    + " was replaced or removed while it was in use, at version 5 (node 1, time 1795334209). The new file"
+                                    + " is left unchanged and is used from the next start on (to keep the current files"
+                                    + " instead: run 'quorate fs backup FILE' now, and 'quorate fs restore FILE' after this process has exited)");
             assertThat(tree.find(TreePath.of("h"))).isNotNull();
         }
         assertThat(sum(directory)).isEqualTo(wanted);
     }
 
-    /** A data base that was taken away is empty, whatever the journal beside it says. */
+    /** A database that was removed starts empty, whatever its write-ahead log holds. */
     @Test
     void anEmptyDataBaseStaysEmpty() throws Exception {
         try (JournaledDatabase database = open()) {
@@ -564,7 +570,7 @@ class JournaledDatabaseTest {
         }
     }
 
-    /** Four changes in the journal alone, the first two known to be on the disk; their records. */
+    /** Leaves four changes only in the log, the first two known to be on disk, and returns their records. */
     private List<Segment.Placed> killedWithFourChanges(boolean synced) throws Exception {
         try (JournaledDatabase database = open()) {
             Tree tree = database.loadTree(STAMP);
@@ -591,7 +597,7 @@ class JournaledDatabaseTest {
         List<Segment.Placed> records = killedWithFourChanges(true);
         spoil(segment(1), records.get(1).start() + 40);
         byte[] spoilt = Files.readAllBytes(segment(1));
-        // the data base that has all of them does not mind
+        // A database that has all the changes is not affected.
         try (JournaledDatabase database = open()) {
             assertThat(Objects.requireNonNull(database.loadTree(STAMP).find(TreePath.of("f")))
                             .size())
@@ -599,7 +605,7 @@ class JournaledDatabaseTest {
         }
         assertThat(lines)
                 .containsExactly("[database] warning: " + segment(1)
-                        + " is damaged where the data base needs it no more: some history is lost");
+                        + " is damaged in a part that the database no longer needs: some file versions are lost");
         lines.clear();
         Files.write(segment(1), spoilt);
         Files.move(directory.resolve("behind.db"), file(), StandardCopyOption.REPLACE_EXISTING);
@@ -608,14 +614,15 @@ class JournaledDatabaseTest {
             assertThat(refusal)
                     .hasMessage(segment(1) + " is damaged: bytes "
                             + records.get(1).start() + " to "
-                            + records.get(2).start() + " are no records, and changes made after version 2 (node 1, time"
-                            + " 1795334209) were there");
+                            + records.get(2).start()
+                            + " are corrupt, and they held changes made after version 2 (node 1, time"
+                            + " 1795334209)");
             assertThat(refusal.remedy())
                     .isEqualTo(
-                            "keep it. If other nodes of the cluster run, move it elsewhere and start: they have what cannot be"
-                                    + " read here. If not, see in the kernel's log whether its disk can be mended first: a start"
-                                    + " without it goes on from " + file()
-                                    + " alone, which lacks up to 60 s before the end");
+                            "do not delete it. If other nodes of the cluster are running, move it elsewhere and start again: they have"
+                                    + " the unreadable changes. Otherwise first check the kernel log and try to repair the disk, because a start"
+                                    + " without this file uses only " + file()
+                                    + ", which may lack the last 60 s of changes");
             assertThat(lines.getLast()).isEqualTo("[database] crit: DB load failed");
         }
         Files.delete(segment(1));
@@ -624,7 +631,10 @@ class JournaledDatabaseTest {
         }
     }
 
-    /** A machine without power may lose any of what was not known to be on the disk: the tree goes back to before it. */
+    /**
+     * A power failure may lose anything that was not known to be on disk, and the tree then returns to the state before
+     * it.
+     */
     @Test
     void whatAMachineWithoutPowerHasLostIsCutOff() throws Exception {
         List<Segment.Placed> records = killedWithFourChanges(false);
@@ -636,9 +646,9 @@ class JournaledDatabaseTest {
             assertThat(tree.root().version()).isEqualTo(3);
             assertThat(lines)
                     .containsExactly(
-                            "[database] warning: the machine lost power before " + lost + " bytes of " + segment(1)
-                                    + " were on the disk: cut off",
-                            "[database] notice: 1 changes from " + segment(1) + ", version of the tree 3");
+                            "[database] warning: discarded the last " + lost + " bytes of " + segment(1)
+                                    + ", which were not completely on disk when the machine lost power",
+                            "[database] notice: replayed 1 changes from " + segment(1) + ", now at version 3");
             done(tree, write("f", "again"));
             assertThat(sum(copy(directory, Files.createTempDirectory(aside, "killed"))))
                     .isEqualTo(tree.checksum());
@@ -652,7 +662,8 @@ class JournaledDatabaseTest {
         try (JournaledDatabase database = open()) {
             DatabaseException refusal = catchThrowableOfType(DatabaseException.class, () -> database.loadTree(STAMP));
             assertThat(refusal)
-                    .hasMessageEndingWith("it has format 17, and this program knows 1: a newer one has written it");
+                    .hasMessageEndingWith(
+                            "it has format 17, but this release supports only format 1; a newer release wrote it");
         }
     }
 
@@ -666,7 +677,7 @@ class JournaledDatabaseTest {
             assertThat(database.sync()).isTrue();
             assertThat(database.sync()).isTrue();
             assertThat(disk.forced).isEqualTo(before + 1);
-            // what could not be forced goes into the data base, and the journal begins anew
+            // Changes that could not be synced are flushed to the database, and a new segment begins.
             done(tree, write("f", "text"));
             disk.fails = true;
             assertThat(database.sync()).isFalse();
@@ -684,14 +695,14 @@ class JournaledDatabaseTest {
             assertThat(lines)
                     .containsExactly(
                             "[database] crit: cannot write " + segment(1)
-                                    + ": No space left on device (free space on its disk)",
+                                    + ": No space left on device (free up space on that disk)",
                             "[database] warning: commit transaction failed: disk I/O error");
             assertThat(Objects.requireNonNull(stored()).size()).isEqualTo(4);
             assertThat(segment(2)).exists();
         }
     }
 
-    /** Times go anywhere; only versions count. */
+    /** Times may jump arbitrarily, because only versions matter. */
     @Test
     void clocksThatJumpChangeNothing() throws Exception {
         int[] times = {1795334209, 5, -1, 0, 1795334209, 1795334208};

@@ -15,7 +15,7 @@ import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** Processes that are really killed, in the middle of whatever they do, the data base's own writing too. */
+/** Kills real processes at arbitrary points, including while they write the database. */
 class KilledProcessTest {
     @TempDir
     private Path aside;
@@ -43,7 +43,7 @@ class KilledProcessTest {
                 .isEmptyDirectory();
     }
 
-    /** Number of the last change that the process said was done. */
+    /** Returns the number of the last change that the process reported as done. */
     private static int killedAfter(int changes, int nanos, Path directory, long seed, Path temporary) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -64,7 +64,7 @@ class KilledProcessTest {
                 last = Integer.parseInt(line);
                 if (last == changes) {
                     Thread.sleep(0, nanos % 1_000_000);
-                    process.toHandle().destroyForcibly(); // leaves what it has said to be read
+                    process.toHandle().destroyForcibly(); // This leaves the process's output readable.
                 }
             }
         }

@@ -5,7 +5,7 @@ import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 
-/** A process that changes a tree, and says the number of each change that is done, until it is killed. */
+/** A process that changes a tree and prints the number of each completed change, until it is killed. */
 final class KilledWriter {
     static final JournaledDatabase.Settings SETTINGS = new JournaledDatabase.Settings(3, 20_000, 60_000);
     static final Stamp STAMP = new Stamp(1, 1795334209, 0);

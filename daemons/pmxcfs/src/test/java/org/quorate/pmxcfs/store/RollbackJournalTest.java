@@ -19,7 +19,10 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** A process was killed within a transaction, and left the pages from before it beside the data base. */
+/**
+ * Tests a start after a process was killed within a transaction and left SQLite's rollback journal next to the
+ * database.
+ */
 class RollbackJournalTest {
     private static final Stamp STAMP = new Stamp(1, 1795334209, 0);
     private static final TreePath PATH = TreePath.of("f");
@@ -43,7 +46,7 @@ class RollbackJournalTest {
         }
     }
 
-    /** Returns the data base as it is while the process runs. */
+    /** Returns the content of the database file while the process runs. */
     private byte[] write(String... texts) throws Exception {
         try (JournaledDatabase database = JournaledDatabase.open(file(), JournaledDatabase.Settings.DEFAULT, log)) {
             Tree tree = database.loadTree(STAMP);
@@ -58,7 +61,7 @@ class RollbackJournalTest {
         }
     }
 
-    /** What SQLite writes before it changes any page of a data base. */
+    /** Writes the rollback journal that SQLite creates before it changes any page. */
     private void leaveJournal(byte[] before) throws IOException {
         try (DataOutputStream out =
                 new DataOutputStream(Files.newOutputStream(directory.resolve("config.db-journal")))) {

@@ -15,9 +15,9 @@ import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** Changes of all kinds in a row that a seed decides; some are refused, and times go forwards and backwards. */
+/** Generates a seeded sequence of changes of all kinds. Some are rejected, and times go forwards and backwards. */
 final class Storm {
-    /** Of its files. */
+    /** The paths of the files that are changed. */
     static final List<TreePath> PATHS = Stream.of("f0", "f1", "f2", "d/f0", "d/f1", "d/f2")
             .map(TreePath::of)
             .toList();
@@ -28,7 +28,7 @@ final class Storm {
         random = new Random(seed);
     }
 
-    /** The next change, done. */
+    /** Applies the next change. */
     void change(Tree tree) {
         if (random.nextInt(12) == 0) {
             takeOver(tree);
@@ -37,7 +37,7 @@ final class Storm {
         }
     }
 
-    /** As a caller has it: what harms real nodes is not sent. */
+    /** Applies an operation as a caller would, so that operations which harm pmxcfs are not sent. */
     private void apply(Tree tree) {
         if (new Admission(tree).decide(operation(), true) instanceof Admission.Send send) {
             tree.apply(send.awaited(), stamp());
@@ -68,7 +68,7 @@ final class Storm {
         };
     }
 
-    /** As if another node had the tree, and went on with it while this one was away. */
+    /** Simulates receiving the tree of another node that continued while this one was unreachable. */
     private void takeOver(Tree tree) {
         try {
             Tree leader = copy(tree);

@@ -29,7 +29,7 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
-/** Data bases of the original and our own (spec 60 §3). */
+/** Tests databases written by pmxcfs and by Quorate (spec 60 §3). */
 class TreeDatabaseTest {
     private static final Stamp STAMP = new Stamp(0, 1795334209, 0);
 
@@ -50,7 +50,7 @@ class TreeDatabaseTest {
         return copy;
     }
 
-    /** A copy as {@code sqlite3 config.db ".backup copy"} makes it. */
+    /** Copies a database as {@code sqlite3 config.db ".backup copy"} does. */
     static void copyAsSqliteDoes(Path file, Path copy) throws Exception {
         Files.deleteIfExists(copy);
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -59,7 +59,7 @@ class TreeDatabaseTest {
         }
     }
 
-    /** Schema, rows and settings. */
+    /** Returns the schema, rows and settings. */
     static List<String> dump(Path file) throws Exception {
         List<String> rows = new ArrayList<>();
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -102,7 +102,7 @@ class TreeDatabaseTest {
         assertThat(lines).isEmpty();
     }
 
-    /** A backup is verified so, whatever its size. */
+    /** Backups of any size are verified in this way. */
     @Test
     void theChecksumOfWhatIsStoredIsThatOfTheTree() throws Exception {
         try (TreeDatabase database = TreeDatabase.open(copy("local-clean.db", "config.db"))) {
@@ -124,7 +124,7 @@ class TreeDatabaseTest {
         assertThat(directory.resolve("config.db-wal")).as("after it was closed").doesNotExist();
     }
 
-    /** The same steps leave the same file: schema, rows and settings. */
+    /** The same steps produce the same schema, rows and settings. */
     @Test
     void oursIsTheOriginals() throws Exception {
         try (TreeDatabase database = TreeDatabase.open(file())) {
@@ -140,7 +140,7 @@ class TreeDatabaseTest {
         assertHolds(file(), "local-clean.json");
     }
 
-    /** A step of the recorded behaviour. */
+    /** Applies a step of the recorded behavior. */
     static void apply(Tree tree, JsonNode step) {
         JsonNode arguments = step.get("args");
         TreePath path = path(arguments.get(0));
@@ -206,7 +206,10 @@ class TreeDatabaseTest {
         }
     }
 
-    /** The files as they are between two operations, and with the end of the log torn off: always a tree that was shown. */
+    /**
+     * The files between two operations, and with the end of the log torn off, always hold a tree that callers have
+     * seen.
+     */
     @Test
     void whatASuddenEndLeavesIsATreeThatWasShown() throws Exception {
         List<Checksum> shown = new ArrayList<>();
@@ -257,7 +260,7 @@ class TreeDatabaseTest {
         Files.write(file, bytes);
         DatabaseException refusal = catchThrowableOfType(DatabaseException.class, () -> TreeDatabase.open(file));
         assertThat(refusal)
-                .hasMessageStartingWith("the data base file is damaged: *** in database main ***; Tree 2 page 2:");
+                .hasMessageStartingWith("the database file is damaged: *** in database main ***; Tree 2 page 2:");
         assertThat(refusal.remedy()).isNotEmpty();
     }
 

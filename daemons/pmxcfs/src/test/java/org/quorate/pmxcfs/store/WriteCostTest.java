@@ -19,8 +19,9 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * How many bytes are written to store a byte. Counted are the bytes this thread gives to the kernel's write calls (wchar of {@code
- * /proc/thread-self/io}), to the journal, the data base and its rollback journal or log, from an open data base to its end.
+ * Measures write amplification. It counts the bytes that this thread passes to write calls (wchar in
+ * {@code /proc/thread-self/io}) for the write-ahead log, the database and SQLite's own logs, from opening the database
+ * to closing it.
  */
 class WriteCostTest {
     private static final Stamp STAMP = new Stamp(1, 1795334209, 0);
@@ -31,7 +32,7 @@ class WriteCostTest {
     @TempDir
     private Path aside;
 
-    @SuppressWarnings("NullAway.Init") // before each test
+    @SuppressWarnings("NullAway.Init") // It is set before each test.
     private Path directory;
 
     @BeforeEach
@@ -64,7 +65,7 @@ class WriteCostTest {
         return bytes;
     }
 
-    /** A file that grows by small writes, as one that is copied into the mount does. */
+    /** Grows a file by small writes, as copying it into the mount does. */
     private void grow(Tree tree, int size, int piece) {
         TreePath path = TreePath.of("grown");
         done(tree, new Operation.Create(path));
@@ -73,7 +74,7 @@ class WriteCostTest {
         }
     }
 
-    /** Files that are replaced again and again, each by another file and a rename, as configurations are. */
+    /** Replaces files repeatedly by writing another file and renaming it, as is done with configurations. */
     private void replace(Tree tree, int times, int size) {
         TreePath beside = TreePath.of("storage.cfg.tmp");
         for (int i = 0; i < times; i++) {
@@ -94,7 +95,7 @@ class WriteCostTest {
         return written() - before;
     }
 
-    /** The broken variant, and the original's way: a row and a transaction for each change. */
+    /** Measures the baseline, which is pmxcfs's approach: one row and one transaction for each change. */
     private long costOfRows(String name, Consumer<Tree> changes) throws Exception {
         Path file = Files.createDirectory(directory.resolve(name)).resolve("config.db");
         TreeDatabase database = TreeDatabase.open(file);
@@ -120,7 +121,10 @@ class WriteCostTest {
         compare("512-byte writes to 500 KB", 512 * 1000, 3, tree -> grow(tree, 512 * 1000, 512));
     }
 
-    /** The worst of it: a small file replaced every other minute, with a flush for its first change and one for the others. */
+    /**
+     * This is the worst case: a small file is replaced every other minute, with one flush for its first change and one
+     * for the others.
+     */
     @Test
     void aChangeThatIsAloneCostsAFewPages() throws Exception {
         assumeTrue(Files.isReadable(COUNTERS), "the kernel does not count what a thread writes");

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Mounts as a user without privileges, and tells what he, and root, find. Arguments: a directory that is the user's, then the
-# command of the process. Status 77 and a reason if that is not possible here.
+# Mounts as an unprivileged user, and prints what that user and root see. The arguments are a directory that the user owns and the
+# command of the process. If mounting is not possible here, the script prints the reason and exits with status 77.
 set -u
 dir=$1
 shift
@@ -11,9 +11,9 @@ skip() {
 }
 
 if [ "$(id -u)" = 0 ]; then
-    # he may read what root may, because the classes may be in root's home, and nothing else
+    # The user gets only root's read access, because the classes may be in root's home directory.
     as="setpriv --reuid 65534 --regid 65534 --clear-groups --inh-caps +dac_read_search --ambient-caps +dac_read_search"
-    # where only root may open the device, a name space of mounts has one that all may open
+    # If only root may open the device, a mount namespace provides one that any user may open.
     case $(stat -c %a /dev/fuse) in
     *[67]) ;;
     *)
