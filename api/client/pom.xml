@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-client</artifactId>
   <name>Quorate client</name>
-  <description>The cluster for applications.</description>
+  <description>The cluster API for applications.</description>
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
@@ -21,7 +21,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- whoever uses the binder has it -->
+    <!-- An application that uses the binder provides Micrometer itself. -->
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><optional>true</optional></dependency>
   </dependencies>
 </project>

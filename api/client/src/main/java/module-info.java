@@ -1,5 +1,5 @@
-/** The cluster for applications. */
-@SuppressWarnings("module") // what is a node itself is compiled later
+/** Provides the cluster API for applications. */
+@SuppressWarnings("module") // The modules named in the qualified exports are compiled later.
 module org.quorate.client {
     requires static transitive org.jspecify;
     requires transitive org.quorate.base;

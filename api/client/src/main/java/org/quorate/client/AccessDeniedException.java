@@ -1,10 +1,13 @@
 package org.quorate.client;
 
-/** The node does not allow it: to this user (section uidgid of corosync.conf), or to anybody, such as writing a read-only key. */
+/**
+ * Thrown when the node denies a request. Either this user has no access (see the {@code uidgid} section of
+ * corosync.conf), or nobody has, as when writing a read-only key.
+ */
 public final class AccessDeniedException extends ClusterException {
     private static final long serialVersionUID = 1;
 
-    /** Says what was asked and why it was not done. */
+    /** Creates an exception whose message names the request and the reason why it failed. */
     public AccessDeniedException(String message) {
         super(message);
     }

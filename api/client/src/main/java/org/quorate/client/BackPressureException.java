@@ -1,13 +1,13 @@
 package org.quorate.client;
 
 /**
- * A listener sent a message while the node holds this client back until it has read more. Waiting would never end, because the
- * listener's thread is the one that reads: send from another thread, or later.
+ * Thrown when a listener sends a message while flow control blocks this client until it has read more events. Waiting
+ * would deadlock, because the listener's thread is the one that reads them. Send from another thread, or send later.
  */
 public final class BackPressureException extends ClusterException {
     private static final long serialVersionUID = 1;
 
-    /** Says what was asked and why it was not done. */
+    /** Creates an exception whose message names the request and the reason why it failed. */
     public BackPressureException(String message) {
         super(message);
     }

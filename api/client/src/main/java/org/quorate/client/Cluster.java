@@ -7,7 +7,7 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
- * The cluster, as seen from one of its nodes.
+ * Represents the cluster as seen from one of its nodes.
  *
  * <pre>{@code
  * try (Cluster cluster = Cluster.connect()) {
@@ -18,33 +18,39 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
- * Everything may be called by any thread, virtual ones too: a call that waits does not occupy their carrier. Services are
- * connected to when first used. Node ids are unsigned.
+ * <p>All methods may be called from any thread, including virtual threads: a blocking call does not pin the carrier
+ * thread. The connection to each service is opened on first use. Node IDs are unsigned.
  */
 public interface Cluster extends AutoCloseable {
-    /** Environment variable with a directory for {@link #connect(Path, ConnectOptions)}, for programs that do not name one. */
+    /**
+     * The environment variable that names a socket directory as for {@link #connect(Path, ConnectOptions)}. It applies
+     * to programs that do not pass a directory.
+     */
     String SOCKETS_VARIABLE = "QUORATE_CLIENT_SOCKETS";
 
     /**
-     * Connects to the daemon of this machine, Quorate or corosync, or to that of {@value #SOCKETS_VARIABLE} if it is set.
+     * Connects to this machine's daemon, which may be Quorate or corosync. If {@value #SOCKETS_VARIABLE} is set, it
+     * connects to the daemon whose sockets are in that directory instead.
      *
-     * @throws ClusterUnavailableException if none is running
-     * @throws AccessDeniedException if it does not serve this user
+     * @throws ClusterUnavailableException if no daemon is running
+     * @throws AccessDeniedException if the daemon denies access to this user
      */
     static Cluster connect() {
         return connect(ConnectOptions.DEFAULT);
     }
 
-    /** As {@link #connect()}. */
+    /** Connects like {@link #connect()}, with the given options. */
     static Cluster connect(ConnectOptions options) {
         String sockets = System.getenv(SOCKETS_VARIABLE);
         return connector().connect(sockets == null || sockets.isEmpty() ? null : Path.of(sockets), options);
     }
 
     /**
-     * Connects to one of several daemons of this machine, such as {@code quorate up} starts.
+     * Connects to one of several daemons on this machine, such as those that {@code quorate up} starts.
      *
      * @param sockets the directory that the daemon was given with {@code --client-sockets}
+     * @throws ClusterUnavailableException if no daemon is listening there
+     * @throws AccessDeniedException if the daemon denies access to this user
      */
     static Cluster connect(Path sockets, ConnectOptions options) {
         return connector().connect(sockets, options);
@@ -54,60 +60,70 @@ public interface Cluster extends AutoCloseable {
         return ServiceLoader.load(DaemonConnector.class, Cluster.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new ClusterException(
-                        "quorate-client was packed without its META-INF/services; keep that folder"));
+                        "quorate-client was repackaged without META-INF/services; include that directory in the JAR"));
     }
 
-    /** Id of the local node. */
+    /** Returns the ID of the local node. */
     int localNode();
 
-    /** Whether the local node's partition has quorum, as far as known. */
+    /**
+     * Returns the last known quorum state of the local node's partition.
+     *
+     * @throws ClusterUnavailableException if the connection to the node is lost
+     */
     Quorum quorum();
 
     /**
-     * Waits until the partition is quorate.
+     * Waits until the local node's partition is quorate, and returns that state.
      *
-     * @throws ClusterTimeoutException if it is not in time
+     * @param patience the maximum time to wait
+     * @throws ClusterTimeoutException if the partition does not become quorate in time
      */
     Quorum awaitQuorate(Duration patience);
 
     /**
-     * Calls the listener with how things are, and at each change of quorum or ring. When the connection is lost nothing comes, and after
-     * that how things are then. What the listener throws later is logged, and it is called again at the next change.
+     * Calls the listener with the current state, and again whenever quorum or the ring changes. The listener is not
+     * called while the connection is lost; after a reconnect it receives the state at that time. If a later call
+     * throws, the exception is logged and the listener is called again at the next change.
      *
-     * <p>One thread calls all listeners of this connection, so {@link #quorum} may already give a later state. A listener
-     * that blocks delays the others, but not queries, locks or elections; of more than 1024 changes that wait for it, the oldest
-     * are dropped.
+     * <p>One thread calls all listeners of this connection, so {@link #quorum} may already return a later state. A
+     * listener that blocks delays the other listeners, but not queries, locks or elections. If more than 1024 changes
+     * are waiting for it, the oldest are dropped.
      *
-     * <p>These calls are in no order with those of a {@link GroupListener}. A state applies to a group's messages only if
-     * {@link Quorum#ring} is the ring of the group's last {@link GroupListener#onRing}.
+     * <p>These calls are not ordered relative to those of a {@link GroupListener}. A state applies to a group's
+     * messages only if {@link Quorum#ring} is the ring of the group's last {@link GroupListener#onRing}.
      */
     Subscription watchQuorum(Consumer<Quorum> listener);
 
     /**
-     * Joins a group; returns when this process is in it.
+     * Joins a group, and returns when this process is a member.
      *
-     * @param name up to {@value Group#MAX_NAME_BYTES} bytes of UTF-8
+     * @param name the group's name, 1 to {@value Group#MAX_NAME_BYTES} bytes of UTF-8
      * @throws IllegalArgumentException if the name is empty or too long
-     * @throws RequestRefusedException with {@code EXIST} if this process is in the group already
+     * @throws RequestRefusedException with {@code EXIST} if this process is already in the group
+     * @throws ClusterTimeoutException if the join does not complete within {@link ConnectOptions#callTimeout}
      */
     Group join(String name, GroupListener listener);
 
-    /** The members of any group; none if there is no such group. */
+    /**
+     * Returns the members of a group, which this process need not have joined. The list is empty if there is no such
+     * group.
+     */
     List<Member> members(String group);
 
-    /** The node's configuration and run-time values. */
+    /** Returns the node's configuration and runtime values. */
     ClusterMap configuration();
 
-    /** The node's statistics, which are read-only. */
+    /** Returns the node's statistics, which are read-only. */
     ClusterMap statistics();
 
-    /** The votes of the nodes. */
+    /** Returns the interface for reading and setting the votes of the nodes. */
     Votes votes();
 
-    /** What an operator does with the local node. */
+    /** Returns the interface for administrative operations on the local node. */
     Administration administration();
 
-    /** Leaves all groups and disconnects. Closing again does nothing. */
+    /** Leaves all groups and disconnects. Closing again has no effect. */
     @Override
     void close();
 }

@@ -2,16 +2,16 @@ package org.quorate.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something asked of the cluster was not done. The subclasses say why. */
+/** Thrown when a cluster operation fails. The subclasses identify the reason. */
 public class ClusterException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Says what was asked and why it was not done. */
+    /** Creates an exception whose message names the request and the reason why it failed. */
     public ClusterException(String message) {
         super(message);
     }
 
-    /** As above, with what it came from. */
+    /** Creates an exception with a message and the underlying cause. */
     public ClusterException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

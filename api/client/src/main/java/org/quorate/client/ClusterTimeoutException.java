@@ -1,10 +1,10 @@
 package org.quorate.client;
 
-/** What was waited for did not happen in time. It may still happen. */
+/** Thrown when an operation does not complete in time. The operation may still take effect later. */
 public final class ClusterTimeoutException extends ClusterException {
     private static final long serialVersionUID = 1;
 
-    /** Says what was asked and why it was not done. */
+    /** Creates an exception whose message names the request and the reason why it failed. */
     public ClusterTimeoutException(String message) {
         super(message);
     }

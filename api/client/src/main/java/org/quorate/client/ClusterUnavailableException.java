@@ -2,16 +2,19 @@ package org.quorate.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** The node cannot be reached: it is not running, or the connection to it was lost and is not yet there again. */
+/**
+ * Thrown when the node is unreachable: it is not running, or the connection to it was lost and has not been restored
+ * yet.
+ */
 public final class ClusterUnavailableException extends ClusterException {
     private static final long serialVersionUID = 1;
 
-    /** Says what was asked and why it was not done. */
+    /** Creates an exception whose message names the request and the reason why it failed. */
     public ClusterUnavailableException(String message) {
         super(message);
     }
 
-    /** As above, with what it came from. */
+    /** Creates an exception with a message and the underlying cause. */
     public ClusterUnavailableException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

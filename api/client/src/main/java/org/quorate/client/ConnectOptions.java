@@ -3,37 +3,41 @@ package org.quorate.client;
 import java.time.Duration;
 
 /**
- * How to connect to a daemon.
+ * The options for connecting to a daemon.
  *
- * @param pid what this process joins groups with; two members on one node need different ones
- * @param connectTimeout how long to wait for a daemon that is just starting
- * @param callTimeout how long to go on with what a node answers with "try again"
+ * @param pid the process ID with which this process joins groups; two members of a group on the same node need
+ *     different IDs
+ * @param connectTimeout how long to wait for a daemon that is still starting
+ * @param callTimeout how long to retry a request that the node answers with "try again"
  * @param reconnect what to do when a connection is lost
  */
 public record ConnectOptions(int pid, Duration connectTimeout, Duration callTimeout, ReconnectPolicy reconnect) {
-    /** This process's id, 10 s, 30 s, reconnecting for ever. */
+    /**
+     * The defaults: this process's ID, a connect timeout of 10 s, a call timeout of 30 s, and
+     * {@link ReconnectPolicy#FOREVER}.
+     */
     public static final ConnectOptions DEFAULT = new ConnectOptions(
             (int) ProcessHandle.current().pid(),
             Duration.ofSeconds(10),
             Duration.ofSeconds(30),
             ReconnectPolicy.FOREVER);
 
-    /** The same with another process id. */
+    /** Returns a copy with the given process ID. */
     public ConnectOptions withPid(int other) {
         return new ConnectOptions(other, connectTimeout, callTimeout, reconnect);
     }
 
-    /** The same with another policy for lost connections. */
+    /** Returns a copy with the given reconnect policy. */
     public ConnectOptions withReconnect(ReconnectPolicy policy) {
         return new ConnectOptions(pid, connectTimeout, callTimeout, policy);
     }
 
-    /** The same with other patience for a daemon that is just starting. */
+    /** Returns a copy with the given time to wait for a daemon that is still starting. */
     public ConnectOptions withConnectTimeout(Duration timeout) {
         return new ConnectOptions(pid, timeout, callTimeout, reconnect);
     }
 
-    /** The same with other patience for a node that answers "try again". */
+    /** Returns a copy with the given time to retry a request that the node answers with "try again". */
     public ConnectOptions withCallTimeout(Duration timeout) {
         return new ConnectOptions(pid, connectTimeout, timeout, reconnect);
     }

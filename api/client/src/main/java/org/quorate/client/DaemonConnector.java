@@ -4,10 +4,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link Cluster#connect} connects with. This artifact provides it as a service, so that the API does not depend on what implements it;
- * applications have no use for it.
+ * The service provider interface behind {@link Cluster#connect}. This artifact provides the implementation as a
+ * service, so that the API does not depend on it. Applications do not need this interface.
  */
 public interface DaemonConnector {
-    /** @param sockets directory of the daemon's sockets, {@code null} for the machine's own daemon */
+    /**
+     * Connects to a daemon.
+     *
+     * @param sockets the directory of the daemon's sockets, or {@code null} for the machine's default daemon
+     */
     Cluster connect(@Nullable Path sockets, ConnectOptions options);
 }

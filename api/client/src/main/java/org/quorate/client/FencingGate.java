@@ -1,21 +1,25 @@
 package org.quorate.client;
 
-/** Stands before a resource and lets nobody in whose token is older than one that was seen. Keep {@link #newest} where the resource is kept. */
+/**
+ * Guards a resource by rejecting every fencing token that is older than the newest one seen. Store {@link #newest}
+ * together with the resource.
+ */
 public final class FencingGate {
     private FencingToken newest;
 
     /**
-     * A gate of a resource.
+     * Creates a gate for one resource.
      *
-     * @param newest the newest token seen so far, {@link FencingToken#NONE} for a new resource
+     * @param newest the newest token seen so far, or {@link FencingToken#NONE} for a new resource
      */
     public FencingGate(FencingToken newest) {
         this.newest = newest;
     }
 
     /**
-     * Whether the token's holder may act: no newer token has been shown. Do the check and the act under one lock, such as this gate's monitor;
-     * otherwise a newer holder can get in between.
+     * Returns whether the token's holder may access the resource, which is the case if no newer token has been
+     * presented. Perform the check and the access under one lock, such as this gate's monitor; otherwise a newer holder
+     * can get in between.
      */
     public synchronized boolean admits(FencingToken token) {
         if (token.compareTo(newest) < 0) {
@@ -25,7 +29,7 @@ public final class FencingGate {
         return true;
     }
 
-    /** The newest token that was shown. */
+    /** Returns the newest token that has been presented. */
     public synchronized FencingToken newest() {
         return newest;
     }

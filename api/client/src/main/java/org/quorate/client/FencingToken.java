@@ -4,69 +4,75 @@ import java.nio.ByteBuffer;
 import org.quorate.base.RingId;
 
 /**
- * Proves to a resource that its holder was granted something after whoever held an older token. Tokens granted in quorate rings only
- * ever grow: any two quorate rings have a member in common, and a new ring's sequence is greater than all that its members knew
- * (spec 20 §2.1). That needs quorum to be a majority of the nodes' votes. With a quorum device, {@code two_node} or lowered expected votes,
- * two quorate rings may have no member in common, and the later one may grant older tokens.
+ * Proves to a resource that its holder received a grant later than the holder of any older token. Tokens granted in
+ * quorate rings increase monotonically: any two quorate rings have a member in common, and a new ring's sequence number
+ * is greater than any that its members knew (spec 20 §2.1).
  *
- * @param ringSequence of the quorate ring it was granted in, unsigned
- * @param epoch number of the grant in that ring, 1 or more; numbers may be left out
+ * <p>This requires quorum to be a majority of the nodes' votes. With a quorum device, {@code two_node} or lowered
+ * expected votes, two quorate rings may have no member in common, and the later one may grant older tokens.
+ *
+ * @param ringSequence the sequence number of the quorate ring in which the token was granted, unsigned
+ * @param epoch the number of the grant in that ring, 1 or more; numbers may be skipped
  */
 public record FencingToken(long ringSequence, long epoch) implements Comparable<FencingToken> {
-    /** Older than any that is granted. */
+    /** A token that is older than every granted token. */
     public static final FencingToken NONE = new FencingToken(0, 0);
 
-    /** Length of {@link #toBytes}. */
+    /** The length of the result of {@link #toBytes}, in bytes. */
     public static final int BYTES = 16;
 
     /**
-     * The token of the next grant. All members compute it alike if they start from the same last token and grant in the order of the
-     * group's messages. The caller must know that the grant was ordered in the ring of {@code now}; {@link #after(FencingToken, RingId, Quorum)}
-     * checks that.
+     * Returns the token for the next grant. All members compute the same token if they start from the same last token
+     * and grant in the order of the group's messages. The caller must know that the grant was ordered in the ring of
+     * {@code now}; {@link #after(FencingToken, RingId, Quorum)} checks that.
      *
-     * @param last of the grant before
-     * @throws IllegalStateException without quorum: another partition may be granting
-     * @throws IllegalArgumentException if the last token is of a later ring
+     * @param last the token of the previous grant
+     * @throws IllegalStateException if there is no quorum, in which case another partition may be granting tokens
+     * @throws IllegalArgumentException if the last token belongs to a later ring
      */
     public static FencingToken after(FencingToken last, Quorum now) {
         if (!now.quorate()) {
-            throw new IllegalStateException("nothing can be granted in ring " + now.ring() + ", which has no quorum");
+            throw new IllegalStateException("cannot grant a token in ring " + now.ring() + ", which has no quorum");
         }
         long sequence = now.ring().seq();
         int order = Long.compareUnsigned(last.ringSequence, sequence);
         if (order > 0) {
             throw new IllegalArgumentException(
-                    "the last token " + last + " is of a later ring than " + now.ring() + ", which is over");
+                    "the last token " + last + " belongs to a later ring, so ring " + now.ring() + " is outdated");
         }
         return new FencingToken(sequence, order == 0 ? Math.addExact(last.epoch, 1) : 1);
     }
 
     /**
-     * The token of a grant that a group's message causes. Quorum and the group's events arrive on separate connections, so either may be
-     * ahead: a request that was ordered in a partition without quorum must not get a token of the ring that was formed after it.
+     * Returns the token for a grant that is caused by a group message. Quorum events and group events arrive on
+     * separate connections, so either may be ahead. A request that was ordered in a partition without quorum must not
+     * get a token from a ring that was formed afterwards.
      *
-     * @param last of the grant before
+     * @param last the token of the previous grant
      * @param groupRing the ring of the group's last {@link GroupListener#onRing}
      * @throws IllegalStateException if {@code now} is the state of another ring, or has no quorum
-     * @throws IllegalArgumentException if the last token is of a later ring
+     * @throws IllegalArgumentException if the last token belongs to a later ring
      */
     public static FencingToken after(FencingToken last, RingId groupRing, Quorum now) {
         if (!now.ring().equals(groupRing)) {
             throw new IllegalStateException(
-                    "nothing can be granted in ring " + groupRing + " with the quorum of ring " + now.ring());
+                    "cannot grant a token in ring " + groupRing + " based on the quorum state of ring " + now.ring());
         }
         return after(last, now);
     }
 
-    /** Big endian, so that byte order is the tokens' order. */
+    /**
+     * Encodes the token in {@value #BYTES} bytes. The encoding is big-endian, so the bytes sort in the same order as
+     * the tokens.
+     */
     public byte[] toBytes() {
         return ByteBuffer.allocate(BYTES).putLong(ringSequence).putLong(epoch).array();
     }
 
     /**
-     * The opposite of {@link #toBytes}.
+     * Decodes the result of {@link #toBytes}.
      *
-     * @throws IllegalArgumentException if there are not {@value #BYTES} bytes
+     * @throws IllegalArgumentException if the array is not {@value #BYTES} bytes long
      */
     public static FencingToken ofBytes(byte[] bytes) {
         if (bytes.length != BYTES) {
@@ -82,7 +88,10 @@ public record FencingToken(long ringSequence, long epoch) implements Comparable<
         return rings != 0 ? rings : Long.compare(epoch, other.epoch);
     }
 
-    /** For example {@code 2c.3}: the sequence as the tools print it, and the number of the grant. */
+    /**
+     * Returns a text such as {@code 2c.3}: the ring sequence number in hexadecimal, as the tools print it, and the
+     * number of the grant.
+     */
     @Override
     public String toString() {
         return Long.toHexString(ringSequence) + '.' + epoch;

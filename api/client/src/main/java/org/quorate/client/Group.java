@@ -2,49 +2,56 @@ package org.quorate.client;
 
 import java.util.List;
 
-/** This process as a member of a group: every member gets the same messages and changes in the same order. */
+/**
+ * Represents this process's membership in a group. Every member receives the same messages and membership changes in
+ * the same order.
+ */
 public interface Group extends AutoCloseable {
-    /** Longest name in bytes of UTF-8. */
+    /** The maximum length of a group name, in bytes of UTF-8. */
     int MAX_NAME_BYTES = 128;
 
-    /** The name it was joined by. */
+    /** Returns the name of the group. */
     String name();
 
-    /** This process as others see it. */
+    /** Returns the identity of this process as the other members see it. */
     Member self();
 
-    /** The members as of the last change that the listener has been told. */
+    /** Returns the members as of the last change that was delivered to the listener. */
     List<Member> members();
 
     /**
-     * Sends a message to all members, this one too. Returns when the node has taken it, not when it is delivered; waits while the node
-     * holds back senders. Any number of threads may send; one thread's messages stay in order.
+     * Sends a message to all members, including this one. The call returns when the node has accepted the message, not
+     * when it is delivered, and it blocks while the node applies flow control. Any number of threads may send; the
+     * messages of one thread stay in order.
      *
-     * @param content up to 2 GiB; beyond about 1 MiB it is cut into parts and put together again by the receivers
-     * @throws BackPressureException if called by the listener while senders are held back
-     * @throws ClusterException if the group was left, or is over because its listener failed: says which, with what the listener threw
-     * @throws ClusterUnavailableException if the connection is lost: whether the message was sent is unknown
-     * @throws RequestRefusedException with {@code INTERRUPT} if the ring changed in the middle of a message sent in parts, which nobody
-     *     receives then; send it again
+     * @param content up to 2 GiB; a message larger than about 1 MiB is fragmented, and the receivers reassemble it
+     * @throws BackPressureException if the listener calls this method while flow control blocks senders
+     * @throws ClusterException if the group has been left, or the membership has ended because the listener failed; the
+     *     message says which, and includes what the listener threw
+     * @throws ClusterUnavailableException if the connection is lost, in which case it is unknown whether the message
+     *     was sent
+     * @throws RequestRefusedException with {@code INTERRUPT} if the ring changed in the middle of a fragmented message;
+     *     no member receives that message, so send it again
      */
     void send(byte[] content);
 
     /**
-     * As {@link #send}, if the node takes the message at once and in one piece.
+     * Sends a message like {@link #send}, but only if the node accepts it immediately and without fragmentation.
      *
-     * @return whether it was sent; if not, nothing of it was
+     * @return whether the message was sent; if not, no part of it was sent
      */
     default boolean trySend(byte[] content) {
         return false;
     }
 
     /**
-     * Leaves the group; the listener is told all that comes before, unless it is the one who calls. Closing again does nothing. Whatever is
-     * thrown, the connection ends, and with it the membership.
+     * Leaves the group. The listener first receives all events that precede the leave, unless the listener itself calls
+     * this method. Closing again has no effect. Even if this method throws, the connection is closed and the membership
+     * ends.
      *
-     * @throws ClusterTimeoutException if the node does not take the leave in time: for the other members this process is gone then, it has
-     *     not left
-     * @throws RequestRefusedException if the node refuses it
+     * @throws ClusterTimeoutException if the node does not accept the leave in time; the other members then see a
+     *     process failure instead of a leave
+     * @throws RequestRefusedException if the node refuses the leave
      */
     @Override
     void close();

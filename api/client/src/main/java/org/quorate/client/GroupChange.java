@@ -3,11 +3,12 @@ package org.quorate.client;
 import java.util.List;
 
 /**
- * A change of a group's members. All members that stay together see the same changes at the same place among the messages.
+ * A change in a group's membership. All members that stay together see the same changes at the same position in the
+ * message order.
  *
- * @param members all who are in it now, by node, then pid
- * @param left who is no longer in it
- * @param joined who is new in it
+ * @param members the current members, sorted by node ID and then by process ID
+ * @param left the members that are no longer in the group
+ * @param joined the members that are new in the group
  */
 public record GroupChange(List<Member> members, List<Part> left, List<Part> joined) {
     /** Copies the lists. */
@@ -17,29 +18,29 @@ public record GroupChange(List<Member> members, List<Part> left, List<Part> join
         joined = List.copyOf(joined);
     }
 
-    /** Why a member came or went (spec 40 §15.3). */
+    /** The reason why a member joined or left (spec 40 §15.3). */
     public enum Reason {
-        /** For a reason that the node does not tell. */
+        /** The node reported no reason, or an unknown one. */
         UNDEFINED,
-        /** It joined. */
+        /** The member joined the group. */
         JOIN,
-        /** It left. */
+        /** The member left the group. */
         LEAVE,
-        /** Its node is no longer in the ring. */
+        /** The member's node is no longer in the ring. */
         NODE_DOWN,
-        /** Its node came back into the ring. */
+        /** The member's node rejoined the ring. */
         NODE_UP,
-        /** It ended, or lost its connection to its node. */
+        /** The member's process exited or lost its connection to its node. */
         PROCESS_DOWN;
 
         private static final List<Reason> BY_NUMBER = List.of(UNDEFINED, JOIN, LEAVE, NODE_DOWN, NODE_UP, PROCESS_DOWN);
 
-        /** The reason with a number of the protocol; {@link #UNDEFINED} for one that is not known. */
+        /** Returns the reason with the given protocol number, or {@link #UNDEFINED} if the number is unknown. */
         public static Reason ofNumber(int number) {
             return number >= 0 && number < BY_NUMBER.size() ? BY_NUMBER.get(number) : UNDEFINED;
         }
     }
 
-    /** One who came or went. */
+    /** A member that joined or left, with the reason. */
     public record Part(Member member, Reason reason) {}
 }

@@ -1,32 +1,36 @@
 package org.quorate.client;
 
 /**
- * What happens in a group, in order. All calls come from one thread of the group's own; while one runs nothing else is read, and a
- * client that does not read is held back by its node and in the end disconnected.
+ * Receives the events of a group, in order. All calls come from one thread that belongs to the group. No further events
+ * are read while a call is running, and the node first throttles and eventually disconnects a client that does not
+ * read.
  *
- * <p>A call that throws ends the membership, for what it did not understand must not be passed over: {@link #onLost} is told the
- * {@link ListenerFailedException}, sending and {@link Cluster#join joining} throw with the same reason, and the others see this process leave.
+ * <p>If a call throws, the membership ends, because an event must never be skipped. {@link #onLost} then receives a
+ * {@link ListenerFailedException}, sending and {@link Cluster#join joining} throw with the same reason, and the other
+ * members see this process leave.
  */
 public interface GroupListener {
-    /** A message of any member, this process included. */
+    /** Receives a message from any member, including this process. */
     void onMessage(GroupMessage message);
 
-    /** Members came or went; the first call is that of the own joining. */
+    /** Receives a membership change. The first call reports this process's own join. */
     void onChange(GroupChange change);
 
-    /** A new ring; comes after the changes it brought, and once after joining. */
+    /** Receives a new ring. It is called after the membership changes that the ring caused, and once after joining. */
     default void onRing(RingChange ring) {}
 
     /**
-     * No further event is known to be waiting. A listener that collects messages, to handle them together, handles them here. The call does not
-     * come for as long as events arrive faster than they are read, so such a listener needs a limit of its own.
+     * Signals that no further event is known to be waiting. A listener that collects messages into batches processes
+     * the batch here. This method is not called as long as events arrive faster than they are read, so such a listener
+     * needs its own limit on the batch size.
      */
     default void onCaughtUp() {}
 
     /**
-     * The connection to the node is lost, and the membership with it: messages in between are missed. If the reconnect policy
-     * allows, the group is joined again, which shows as {@link #onChange}; otherwise the group is over. After a
-     * {@link ListenerFailedException}, and if this call itself throws, it is over whatever the policy.
+     * Signals that the connection to the node is lost, and the membership with it. Messages sent in the meantime are
+     * missed. If the reconnect policy allows it, the group is joined again, which {@link #onChange} reports; otherwise
+     * the membership has ended for good. After a {@link ListenerFailedException}, or if this method itself throws, the
+     * group is not joined again, regardless of the policy.
      */
     default void onLost(ClusterException cause) {}
 }

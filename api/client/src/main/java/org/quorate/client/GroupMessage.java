@@ -1,9 +1,9 @@
 package org.quorate.client;
 
 /**
- * A message as every member of the group gets it, in the same order.
+ * A message that every member of the group receives in the same order.
  *
- * @param sender who sent it, possibly this process
- * @param content its bytes, the receiver's own
+ * @param sender the member that sent it, which may be this process
+ * @param content the payload; the receiver owns the array
  */
 public record GroupMessage(Member sender, byte[] content) {}

@@ -1,13 +1,13 @@
 package org.quorate.client;
 
 /**
- * A listener of a group threw something, its {@linkplain #getCause cause}: the membership is over and is not taken up again by itself. To
- * go on, join again, with a state that a new member has.
+ * Reports that a group listener threw an exception, which is the {@linkplain #getCause cause}. The membership has ended
+ * and is not restored automatically. To continue, join again and start with the state of a new member.
  */
 public class ListenerFailedException extends ClusterException {
     private static final long serialVersionUID = 1;
 
-    /** Says whose listener it was and what it threw. */
+    /** Creates an exception whose message names the group, and whose cause is what the listener threw. */
     public ListenerFailedException(String message, Throwable cause) {
         super(message, cause);
     }

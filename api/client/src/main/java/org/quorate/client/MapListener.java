@@ -3,17 +3,20 @@ package org.quorate.client;
 import java.util.Optional;
 import org.quorate.config.cmap.CmapValue;
 
-/** Is told of changes in a map. What it throws is logged, and it is called again at the next change. */
+/**
+ * Receives changes to a {@link ClusterMap}. If a call throws, the exception is logged and the listener is called again
+ * at the next change.
+ */
 @FunctionalInterface
 public interface MapListener {
     /**
-     * A key was added (no value before), changed, or deleted (no value now). Comes from a thread of the map's own.
+     * Signals that a key was added, changed or deleted. It is called on a thread that belongs to the map.
      *
-     * @param now its value
-     * @param before the value it had
+     * @param now the new value, which is empty if the key was deleted
+     * @param before the previous value, which is empty if the key was added
      */
     void onChange(String key, Optional<CmapValue> now, Optional<CmapValue> before);
 
-    /** The connection was lost and is there again: changes in between were missed. */
+    /** Signals that the connection was lost and has been restored. Changes in the meantime were missed. */
     default void onGap() {}
 }

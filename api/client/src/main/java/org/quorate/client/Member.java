@@ -3,8 +3,8 @@ package org.quorate.client;
 /**
  * A process in a group.
  *
- * @param nodeId unsigned
- * @param pid what the process joined with, usually its process id
+ * @param nodeId the ID of the process's node, unsigned
+ * @param pid the number with which the process joined, usually its process ID
  */
 public record Member(int nodeId, int pid) {
     @Override

@@ -4,11 +4,11 @@ import java.util.List;
 import org.quorate.base.RingId;
 
 /**
- * Whether this node's partition may write, and who is in it.
+ * The quorum state and the membership of this node's partition. Only a quorate partition may write.
  *
- * @param quorate whether it has quorum
- * @param ring the ring it is true in
- * @param nodes ids of the members, unsigned, in the ring's order
+ * @param quorate whether the partition has quorum
+ * @param ring the ring to which this state applies
+ * @param nodes the unsigned IDs of the members, in ring order
  */
 public record Quorum(boolean quorate, RingId ring, List<Integer> nodes) {
     /** Copies the list. */

@@ -2,20 +2,20 @@ package org.quorate.client;
 
 import org.quorate.base.StatusCode;
 
-/** The node understood the request and refused it. */
+/** Thrown when the node understood a request but refused it. */
 public final class RequestRefusedException extends ClusterException {
     private static final long serialVersionUID = 1;
 
-    /** Why. */
+    /** The status code that the node returned. */
     private final StatusCode status;
 
-    /** Says what was asked, and the reason as the node gave it. */
+    /** Creates an exception whose message names the request, with the status code that the node returned. */
     public RequestRefusedException(String message, StatusCode status) {
         super(message);
         this.status = status;
     }
 
-    /** The reason, as corosync's libraries number it (spec 50 §13). */
+    /** Returns the reason, as a status code of corosync's libraries (spec 50 §13). */
     public StatusCode status() {
         return status;
     }

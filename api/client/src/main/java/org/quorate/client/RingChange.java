@@ -4,9 +4,10 @@ import java.util.List;
 import org.quorate.base.RingId;
 
 /**
- * A new ring has been formed, and the groups in it agreed upon.
+ * Reports that a new ring has been formed and that its nodes have synchronized their group memberships.
  *
- * @param nodes ids of its members, unsigned
+ * @param ring the ID of the new ring
+ * @param nodes the unsigned IDs of its members
  */
 public record RingChange(RingId ring, List<Integer> nodes) {
     /** Copies the list. */

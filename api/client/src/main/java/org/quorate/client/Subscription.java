@@ -1,12 +1,12 @@
 package org.quorate.client;
 
-/** Something a listener is called for. */
+/** The registration of a listener. */
 public interface Subscription extends AutoCloseable {
     /**
-     * Ends it; a call that runs at this moment is not waited for. Closing again does nothing. Nothing is thrown if the connection is lost or
-     * closed, for the subscription ended with it.
+     * Cancels the subscription without waiting for a listener call that is in progress. Closing again has no effect. If
+     * the connection is lost or closed, this method does not throw, because the subscription ended with the connection.
      *
-     * @throws ClusterException if the node does not do it: the listener is not called any more all the same
+     * @throws ClusterException if the node fails to cancel the subscription; the listener is no longer called even then
      */
     @Override
     void close();

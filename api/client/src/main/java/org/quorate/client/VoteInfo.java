@@ -3,18 +3,18 @@ package org.quorate.client;
 import java.util.Set;
 
 /**
- * Votes, as one node sees another (spec 40 §13).
+ * The vote information about one node, as the local node sees it (spec 40 §13).
  *
- * @param nodeId the node asked about, unsigned
- * @param state of that node
- * @param votes of that node
- * @param expectedVotes as that node has them
- * @param highestExpected the largest expected votes of all members
- * @param totalVotes of all members, and of the quorum device if it votes
- * @param quorum votes needed
- * @param flags what is configured and how things stand
- * @param deviceVotes of the quorum device
- * @param deviceName empty without a quorum device
+ * @param nodeId the ID of the queried node, unsigned
+ * @param state the state of that node
+ * @param votes the votes of that node
+ * @param expectedVotes the expected votes according to that node
+ * @param highestExpected the highest expected votes among all members
+ * @param totalVotes the votes of all members, plus those of the quorum device if it casts them
+ * @param quorum the number of votes needed for quorum
+ * @param flags the configured options and the current state
+ * @param deviceVotes the votes of the quorum device
+ * @param deviceName the name of the quorum device, or an empty string if there is none
  */
 public record VoteInfo(
         int nodeId,
@@ -32,37 +32,37 @@ public record VoteInfo(
         flags = Set.copyOf(flags);
     }
 
-    /** Of a node. */
+    /** The membership state of a node. */
     public enum State {
-        /** In the ring. */
+        /** The node is in the ring. */
         MEMBER,
-        /** Not in the ring. */
+        /** The node is not in the ring. */
         DEAD,
-        /** Leaving in order. */
+        /** The node is leaving cleanly. */
         LEAVING
     }
 
-    /** In the order of the protocol's bits, from bit 0. */
+    /** The votequorum flags, in the order of their protocol bits, starting at bit 0. */
     public enum Flag {
-        /** Two nodes, of which one is enough. */
+        /** The cluster has two nodes, and one of them is enough for quorum. */
         TWO_NODE,
-        /** This partition may write. */
+        /** This partition has quorum and may write. */
         QUORATE,
-        /** Not quorate for the first time before all have been seen. */
+        /** The cluster becomes quorate for the first time only after all nodes have been seen. */
         WAIT_FOR_ALL,
-        /** Expected votes follow the members down. */
+        /** The expected votes are lowered as the membership shrinks. */
         LAST_MAN_STANDING,
-        /** One half of a tie is quorate. */
+        /** If the cluster splits evenly, one of the two partitions is quorate. */
         AUTO_TIE_BREAKER,
-        /** Expected votes go down when a node leaves in order. */
+        /** The expected votes are lowered when a node leaves cleanly. */
         ALLOW_DOWNSCALE,
-        /** A quorum device is there. */
+        /** A quorum device is registered. */
         DEVICE_REGISTERED,
-        /** It has reported in time. */
+        /** The quorum device has polled within its timeout. */
         DEVICE_ALIVE,
-        /** It votes for this partition. */
+        /** The quorum device votes for this partition. */
         DEVICE_CAST_VOTE,
-        /** The partition it votes for wins. */
+        /** The partition for which the quorum device votes wins. */
         DEVICE_MASTER_WINS
     }
 }

@@ -1,4 +1,4 @@
-/** A cluster as an application sees it; begin with {@link org.quorate.client.Cluster}. */
+/** Provides the cluster API for applications. Start with {@link org.quorate.client.Cluster}. */
 @NullMarked
 package org.quorate.client;
 

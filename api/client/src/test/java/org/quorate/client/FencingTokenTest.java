@@ -30,7 +30,7 @@ class FencingTokenTest {
     void isNotGrantedWithoutQuorumNorInARingThatIsOver() {
         assertThatThrownBy(() -> FencingToken.after(FencingToken.NONE, new Quorum(false, new RingId(1, 4), List.of(1))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("nothing can be granted in ring 1.4, which has no quorum");
+                .hasMessage("cannot grant a token in ring 1.4, which has no quorum");
         assertThatThrownBy(() -> FencingToken.after(new FencingToken(8, 1), quorate(4)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("later ring");
@@ -42,7 +42,7 @@ class FencingTokenTest {
                 .isEqualTo(new FencingToken(8, 1));
         assertThatThrownBy(() -> FencingToken.after(FencingToken.NONE, new RingId(3, 4), quorate(8)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("nothing can be granted in ring 3.4 with the quorum of ring 1.8");
+                .hasMessage("cannot grant a token in ring 3.4 based on the quorum state of ring 1.8");
     }
 
     @Property(tries = 200)

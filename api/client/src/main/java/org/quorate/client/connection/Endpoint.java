@@ -1,21 +1,21 @@
 package org.quorate.client.connection;
 
-/** A node whose services can be connected to. */
+/** A node to whose services a client can connect. */
 public interface Endpoint {
     /**
-     * Connects; waits a while for a node that is just starting.
+     * Connects to a service. It waits for a limited time if the node is still starting.
      *
-     * @throws org.quorate.client.ClusterUnavailableException if there is none
-     * @throws org.quorate.client.AccessDeniedException if this process may not
+     * @throws org.quorate.client.ClusterUnavailableException if the node is not running
+     * @throws org.quorate.client.AccessDeniedException if the node denies access to this process
      */
     ServiceConnection connect(Service service);
 
-    /** What its clients' sessions wait by. */
+    /** Returns the clock and the threads that the sessions of this endpoint's clients use. */
     default Scheduling scheduling() {
         return Scheduling.MACHINE;
     }
 
-    /** Whether calls wait in native code, which a virtual thread has to be kept from. */
+    /** Returns whether calls block in native code, in which case they must not run on a virtual thread. */
     default boolean waitsInNativeCode() {
         return false;
     }

@@ -11,7 +11,7 @@ import org.quorate.ipc.libqb.SocketFiles;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
-/** The daemon of this machine, by the sockets its C libraries use as well. */
+/** Connects to this machine's daemon through the libqb sockets that the C libraries also use. */
 public final class LibqbEndpoint implements Endpoint {
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(10);
 
@@ -19,15 +19,19 @@ public final class LibqbEndpoint implements Endpoint {
     private final @Nullable String directory;
     private final boolean onlyTrusted;
 
-    /** @param patience with a daemon that is just starting */
+    /**
+     * Creates an endpoint for the machine's default daemon.
+     *
+     * @param patience how long to wait for a daemon that is still starting
+     */
     public LibqbEndpoint(Duration patience) {
         this(patience, null);
     }
 
     /**
-     * One of several daemons of this machine.
+     * Creates an endpoint for one of several daemons on this machine.
      *
-     * @param directory of the daemon's sockets; {@code null} for the machine's own daemon
+     * @param directory the directory of the daemon's sockets, or {@code null} for the machine's default daemon
      */
     public LibqbEndpoint(Duration patience, @Nullable String directory) {
         this(patience, directory, false);
@@ -39,7 +43,10 @@ public final class LibqbEndpoint implements Endpoint {
         this.onlyTrusted = onlyTrusted;
     }
 
-    /** The same, but only if the daemon is root's or this user's: while none of root's runs, any user may take the names of its sockets. */
+    /**
+     * Returns a copy that connects only to a daemon that runs as root or as this user. While root's daemon is not
+     * running, any user can bind its socket names.
+     */
     public LibqbEndpoint trusted() {
         return new LibqbEndpoint(patience, directory, true);
     }
@@ -59,7 +66,7 @@ public final class LibqbEndpoint implements Endpoint {
         Optional<String> owner = onlyTrusted ? LibqbSockets.untrustedOwner(connected) : Optional.empty();
         if (owner.isPresent()) {
             connected.close();
-            throw new ClusterUnavailableException("the daemon with the machine's names belongs to " + owner.get());
+            throw new ClusterUnavailableException("the daemon listening on corosync's sockets runs as " + owner.get());
         }
         return connected;
     }
@@ -73,21 +80,22 @@ public final class LibqbEndpoint implements Endpoint {
         return switch (cause.errno()) {
             case Errno.ECONNREFUSED, Errno.ENOENT ->
                 new ClusterUnavailableException(
-                        "no daemon serves '" + service
+                        "no daemon provides the service '" + service
                                 + (sockets == null
                                         ? "' on this machine: corosync or quorate is not running, or runs in"
                                                 + " another network namespace"
                                         : "' in " + sockets),
                         cause);
             case Errno.EACCES, Errno.EPERM ->
-                new AccessDeniedException("the daemon does not serve this user: see section uidgid of corosync.conf ("
-                        + cause.getMessage() + ")");
+                new AccessDeniedException(
+                        "the daemon denies access to this user; see the uidgid section of corosync.conf ("
+                                + cause.getMessage() + ")");
             case Errno.EAGAIN ->
                 new ClusterUnavailableException(
-                        "the daemon is starting and does not serve '" + service + "' yet", cause);
+                        "the daemon is still starting; its service '" + service + "' is not available yet", cause);
             default ->
                 new ClusterUnavailableException(
-                        "cannot connect to '" + service + "' of the daemon: " + cause.getMessage(), cause);
+                        "cannot connect to the daemon's service '" + service + "': " + cause.getMessage(), cause);
         };
     }
 

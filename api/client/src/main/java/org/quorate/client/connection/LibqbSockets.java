@@ -42,13 +42,14 @@ public final class LibqbSockets {
     }
 
     /**
-     * Describes the daemon's owner if that is neither root nor this user. While no daemon runs, any user may take the names of its sockets
-     * and claim a quorum.
+     * Describes the user that the daemon runs as, if that is neither root nor this user. While no daemon is running,
+     * any user can bind its socket names and claim to have quorum.
      */
     public static Optional<String> untrustedOwner(IpcClient client) {
         PeerCredentials server = client.server();
         return server == null || server.uid() == ROOT || server.uid() == Accounts.effectiveUser()
                 ? Optional.empty()
-                : Optional.of("user " + Integer.toUnsignedString(server.uid()) + ", neither to root nor to this user");
+                : Optional.of("user " + Integer.toUnsignedString(server.uid())
+                        + ", which is neither root nor the current user");
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/** Time and threads of this machine. */
+/** Implements {@link Scheduling} with the system clock and platform threads. */
 final class MachineScheduling implements Scheduling {
     @Override
     public long nanoTime() {

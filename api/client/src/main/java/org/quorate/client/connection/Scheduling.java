@@ -4,55 +4,61 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 
 /**
- * The time and the threads of a client's sessions: this machine's, or simulated ones of which only one runs at a time. All that
- * waits in this module waits here.
+ * Provides the clock and the threads for a client's sessions. They are either real, or simulated so that only one
+ * thread runs at a time. All waiting in this module goes through this interface.
  */
 public interface Scheduling {
-    /** This machine's. */
+    /** The system clock and platform threads. */
     Scheduling MACHINE = new MachineScheduling();
 
-    /** ns on a monotonic clock. */
+    /** Returns the time of a monotonic clock, in nanoseconds. */
     long nanoTime();
 
-    /** µs since 1970 on a clock that other machines have, too, more or less. It may jump. */
+    /**
+     * Returns the wall-clock time in microseconds since 1970. This clock roughly agrees with those of other machines,
+     * and it may jump.
+     */
     long epochMicros();
 
-    /** Waits for so many ns; returns earlier if the calling task is {@linkplain Task#wake woken}. */
+    /**
+     * Sleeps for the given number of nanoseconds. It returns earlier if the calling task is
+     * {@linkplain Task#wake woken}.
+     */
     void pause(long nanos);
 
-    /** Not yet started. */
+    /** Creates a task without starting it. */
     Task newTask(String name, Runnable work);
 
-    /** Reentrant. */
+    /** Creates a reentrant lock. */
     Lock newLock();
 
     Gate newGate();
 
-    /** A thread of a session's own. */
+    /** A thread that belongs to a session. */
     interface Task {
         void start();
 
-        /** Whether the caller is in it. */
+        /** Returns whether the caller is running on this task. */
         boolean isCurrent();
 
-        /** Ends its pause. */
+        /** Ends the task's {@link Scheduling#pause} early. */
         void wake();
 
-        /** Waits for its end. */
+        /** Waits for the task to finish. */
         void join() throws InterruptedException;
     }
 
-    /** Where threads wait for a condition that others make true. */
+    /** Lets threads wait for a condition that other threads make true. */
     interface Gate {
         /**
          * Waits until the condition holds.
          *
-         * @param condition is looked at first, and after each {@link #signal}; does not wait itself
-         * @return whether it held within so many ns
+         * @param condition checked at the start and after each {@link #signal}; it must not block
+         * @return whether the condition held within {@code nanos} nanoseconds
          */
         boolean await(BooleanSupplier condition, long nanos) throws InterruptedException;
 
-        /** Somebody's condition may hold now. */
+        /** Wakes all waiting threads so that they check their conditions again. */
         void signal();
     }
 }

@@ -1,6 +1,6 @@
 package org.quorate.client.connection;
 
-/** A service of a node by the name of its socket (spec 40 §1). */
+/** The IPC services of a node, identified by their socket names (spec 40 §1). */
 public enum Service {
     CMAP("cmap"),
     CFG("cfg"),
@@ -14,7 +14,7 @@ public enum Service {
         this.socket = socket;
     }
 
-    /** The name. */
+    /** Returns the socket name. */
     public String socket() {
         return socket;
     }

@@ -1,32 +1,34 @@
 package org.quorate.client.connection;
 
 /**
- * Requests, responses and events of one service as bytes (spec 40 §10). Requests come from one thread at a time, events are taken
- * by one other. Results are lengths or negated error numbers of the operating system.
+ * Transfers the encoded requests, responses and events of one service (spec 40 §10). One thread at a time sends
+ * requests, and one other thread reads events. The methods return a length or a negated errno.
  */
 public interface ServiceConnection extends AutoCloseable {
-    /** Longest message in bytes. */
+    /** Returns the maximum size of a message, in bytes. */
     int bufferBytes();
 
     /**
      * Sends a multicast, which has no response.
      *
-     * @param message not to be changed any more
-     * @return 0, {@code -EAGAIN} while senders are held back, {@code -ENOTCONN} when the node is gone
+     * @param message the message, which the caller must not modify afterwards
+     * @return 0, {@code -EAGAIN} while flow control blocks senders, or {@code -ENOTCONN} if the node has disconnected
      */
     int send(byte[] message, int length);
 
     /**
      * Sends a request and waits for its response.
      *
-     * @return its length, {@code -EAGAIN} if there is no room for the request, {@code -ENOTCONN} when the node is gone
+     * @return the length of the response, {@code -EAGAIN} if there is no space for the request, or {@code -ENOTCONN} if
+     *     the node has disconnected
      */
     int call(byte[] request, int length, byte[] response);
 
     /**
      * Waits for an event.
      *
-     * @return its length, {@code -EAGAIN} if none came after all, {@code -ENOTCONN} when the node is gone or the connection abandoned
+     * @return the length of the event, {@code -EAGAIN} after a spurious wakeup, or {@code -ENOTCONN} if the node has
+     *     disconnected or the connection was abandoned
      */
     int nextEvent(byte[] buffer);
 
@@ -35,10 +37,10 @@ public interface ServiceConnection extends AutoCloseable {
         return false;
     }
 
-    /** Ends waiting for events, from any thread. What is left to do is {@link #close}. */
+    /** Aborts the wait for events. Any thread may call this, and {@link #close} must still be called afterwards. */
     void abandon();
 
-    /** Once nobody uses it any more. */
+    /** Releases the connection. No thread may be using it any more. */
     @Override
     void close();
 }

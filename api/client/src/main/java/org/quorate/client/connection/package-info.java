@@ -1,4 +1,4 @@
-/** Connections to the services of a node, whatever is at the other end. */
+/** Provides connections to the services of a node, whether that is a daemon, an embedded node or a simulated one. */
 @NullMarked
 package org.quorate.client.connection;
 

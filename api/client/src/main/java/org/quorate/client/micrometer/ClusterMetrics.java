@@ -23,14 +23,15 @@ import org.quorate.client.ClusterException;
 import org.quorate.client.Subscription;
 
 /**
- * Quorum, token and links of a {@link Cluster}'s node as meters.
+ * Publishes the quorum, token and link statistics of a {@link Cluster}'s node as Micrometer meters.
  *
  * <pre>{@code
  * ClusterMetrics metrics = new ClusterMetrics(cluster);
  * metrics.bindTo(registry);
  * }</pre>
  *
- * A meter asks the node when it is read. While the node does not answer, a gauge is NaN and a counter stands still.
+ * <p>A meter queries the node each time it is read. While the node does not respond, gauges are NaN and counters keep
+ * their last value.
  */
 public final class ClusterMetrics implements MeterBinder, AutoCloseable {
     private static final String SRP = "stats.srp.";
@@ -40,21 +41,21 @@ public final class ClusterMetrics implements MeterBinder, AutoCloseable {
     private final Tags tags;
     private final Queue<Binding> bindings = new ConcurrentLinkedQueue<>();
 
-    /** Meters without tags of the application's. */
+    /** Creates meters without additional tags. */
     public ClusterMetrics(Cluster cluster) {
         this(cluster, Tags.empty());
     }
 
-    /** With tags on each meter, which tell several nodes in one registry apart. */
+    /** Creates meters that all carry the given tags, for example to distinguish several nodes in one registry. */
     public ClusterMetrics(Cluster cluster, Tags tags) {
         this.cluster = cluster;
         this.tags = tags;
     }
 
     /**
-     * Registers the meters. Those of a link that is configured later come with the next change of the ring.
+     * Registers the meters. The meters of a link that is configured later are added at the next ring change.
      *
-     * @throws ClusterException if the node does not answer now
+     * @throws ClusterException if the node does not respond
      */
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -65,7 +66,7 @@ public final class ClusterMetrics implements MeterBinder, AutoCloseable {
         binding.subscription = cluster.watchQuorum(_ -> binding.addLinks());
     }
 
-    /** Takes the meters out of their registries. The cluster stays open. */
+    /** Removes the meters from their registries. The cluster stays open. */
     @Override
     public void close() {
         for (Binding binding = bindings.poll(); binding != null; binding = bindings.poll()) {
@@ -158,7 +159,7 @@ public final class ClusterMetrics implements MeterBinder, AutoCloseable {
 
         private void counter(String name, Tags all, String key) {
             AtomicLong last = new AtomicLong();
-            // NaN would spoil the sums of registries that publish differences
+            // NaN would corrupt the sums of registries that publish deltas.
             keep(FunctionCounter.builder(name, cluster, _ -> {
                         double count = orUnknown(() -> statistic(key));
                         if (!Double.isNaN(count)) {

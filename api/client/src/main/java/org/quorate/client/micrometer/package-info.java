@@ -1,4 +1,7 @@
-/** The cluster in an application's own metrics. Micrometer does not come along with this artifact. */
+/**
+ * Adds cluster metrics to an application's Micrometer registry. Micrometer is an optional dependency, which the
+ * application must provide.
+ */
 @NullMarked
 package org.quorate.client.micrometer;
 

@@ -11,8 +11,9 @@ public interface Failures<E extends Exception> {
     /**
      * Creates an exception.
      *
-     * @param status {@link StatusCode#LIBRARY} without a daemon, {@link StatusCode#ACCESS} if it does not serve this user, {@link
-     *     StatusCode#SECURITY} if it belongs to another user, {@link StatusCode#TIMEOUT} if it does not answer, else the daemon's answer
+     * @param status {@link StatusCode#LIBRARY} if no daemon is running, {@link StatusCode#ACCESS} if it denies access
+     *     to this user, {@link StatusCode#SECURITY} if it runs as another user, {@link StatusCode#TIMEOUT} if it does
+     *     not answer, and otherwise the status that the daemon returned
      */
     E create(StatusCode status, String message, @Nullable Throwable cause);
 }

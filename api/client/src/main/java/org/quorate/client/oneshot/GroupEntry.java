@@ -3,10 +3,10 @@ package org.quorate.client.oneshot;
 import java.util.List;
 
 /**
- * A process in a group, or just the group where only names were asked for.
+ * A process in a group, or just the group if only names were requested.
  *
- * @param group bytes as {@link org.quorate.base.wire.SurrogateEscape} writes them
- * @param addresses of its node
+ * @param group the group name, with its bytes decoded by {@link org.quorate.base.wire.SurrogateEscape}
+ * @param addresses the addresses of the process's node
  */
 public record GroupEntry(String group, int pid, int nodeId, List<String> addresses) {
     public GroupEntry {

@@ -43,10 +43,11 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
     private final List<OneShotSession<E>> listening = new ArrayList<>();
 
     /**
-     * Does not connect yet.
+     * Creates a client without connecting.
      *
-     * @param directory the daemon's {@code --client-sockets}; {@code null} for the daemon that the machine's C programs find
-     * @param timeout the limit for connecting and for each call
+     * @param directory the daemon's {@code --client-sockets}, or {@code null} for the daemon that C programs on this
+     *     machine connect to
+     * @param timeout the timeout for connecting and for each call
      */
     public OneShotClient(@Nullable Path directory, Duration timeout, Failures<E> failures) {
         this.directory = directory == null ? SocketFiles.directory() : directory.toString();
@@ -54,7 +55,10 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
         this.failures = failures;
     }
 
-    /** Returns false if the machine surely has no daemon. This is much quicker than an attempt, which has to link native calls. */
+    /**
+     * Returns false if it is certain that no daemon is running. This is much faster than a connection attempt, which
+     * has to link native functions.
+     */
     public static boolean mayBeServed() {
         try {
             return SocketFiles.directory() != null
@@ -110,7 +114,10 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
         return map;
     }
 
-    /** Returns a map on a new connection, whose thread reports the keys that are tracked through it, and then why it has ended. */
+    /**
+     * Returns a map on a new connection. The connection's thread reports changes to the keys that are tracked through
+     * this map, and finally the reason why the connection ended.
+     */
     public MapRequests<E> watchMap(MapRequests.Which which, Cmap.Tracker tracker, Consumer<E> ended) throws E {
         OneShotSession<E> session = open(Service.CMAP, listening);
         MapRequests<E> map = selected(session, which);
@@ -126,7 +133,10 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
         return session.event(QuorumMessages.QUORUM_V1, QuorumMessages.QuorumV1::decode);
     }
 
-    /** Reports the quorum now and with every report of the provider, and then why the connection has ended. */
+    /**
+     * Reports the current quorum state and every later notification from the quorum provider, and finally the reason
+     * why the connection ended.
+     */
     public void watchQuorum(EventListener<QuorumMessages.QuorumV1, E> listener, Consumer<E> ended) throws E {
         OneShotSession<E> session = open(Service.QUORUM, listening);
         new QuorumRequests<>(session).track(QuorumRequests.CHANGES);
@@ -168,7 +178,7 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
 
     @Override
     public void close() {
-        // These come first, because their threads use the others.
+        // The subscriptions are closed first, because their threads use the other sessions.
         listening.forEach(OneShotSession::close);
         synchronized (this) {
             calling.forEach(OneShotSession::close);

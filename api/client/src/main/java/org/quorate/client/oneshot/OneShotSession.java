@@ -22,7 +22,10 @@ import org.quorate.posix.local.PeerCredentials;
  * because a tool has to exit with the daemon and to start quickly.
  */
 final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseable {
-    /** Holds the longest message, the event of two values of a map. The libraries' MiB costs the daemon milliseconds to set up. */
+    /**
+     * The buffer size, which fits the longest message: a cmap event with two values. The 1 MiB that corosync's
+     * libraries use takes the daemon milliseconds to set up.
+     */
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private static final long PAUSE_NANOS = 20_000_000;
@@ -35,7 +38,11 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
     private @Nullable Thread reader;
     private volatile boolean closed;
 
-    /** @param directory the directory of the sockets; {@code null} for abstract names */
+    /**
+     * Connects to the service.
+     *
+     * @param directory the directory of the sockets, or {@code null} for abstract names
+     */
     OneShotSession(Service service, @Nullable String directory, Duration timeout, Failures<E> failures) throws E {
         this.service = service;
         this.timeout = timeout;
@@ -48,7 +55,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         Optional<String> owner = LibqbSockets.untrustedOwner(client);
         if (owner.isPresent()) {
             client.close();
-            throw failure(StatusCode.SECURITY, "the daemon belongs to " + owner.get(), null);
+            throw failure(StatusCode.SECURITY, "the daemon runs as " + owner.get(), null);
         }
     }
 
@@ -62,9 +69,9 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
             case Errno.EACCES, Errno.EPERM ->
                 failure(
                         StatusCode.ACCESS,
-                        "the daemon does not serve this user: see section uidgid of corosync.conf",
+                        "the daemon denies access to this user; see the uidgid section of corosync.conf",
                         null);
-            case Errno.EAGAIN -> failure(StatusCode.TRY_AGAIN, "the daemon is starting, or busy", null);
+            case Errno.EAGAIN -> failure(StatusCode.TRY_AGAIN, "the daemon is starting or busy", null);
             case Errno.ETIMEDOUT ->
                 failure(StatusCode.TIMEOUT, "the daemon did not answer within " + timeout.toMillis() + " ms", null);
             default -> {
@@ -79,7 +86,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         return false;
     }
 
-    /** Returns 0 if the kernel has not reported it. */
+    /** Returns the daemon's process ID, or 0 if the kernel has not reported it. */
     long serverPid() {
         PeerCredentials server = client.server();
         return server == null ? 0 : server.pid();
@@ -97,13 +104,13 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         return status(length) == absent ? Optional.empty() : Optional.of(accepted(decoder, length));
     }
 
-    /** Is an ordinary call, because this mode never repeats a request that is answered with "busy". */
+    /** Makes an ordinary call, because this mode never repeats a request that is answered with "busy". */
     @Override
     public void callOnce(String what, Message request) throws E {
         call(what, request);
     }
 
-    /** Returns the length of the response in {@link #answer}. */
+    /** Sends a request and returns the length of the response, which is in {@link #answer}. */
     private int exchange(Message request) throws E {
         byte[] bytes = request.encode();
         long start = System.nanoTime();
@@ -117,7 +124,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         return length;
     }
 
-    /** Returns whether there is time for another attempt. */
+    /** Pauses, and returns whether there is time for another attempt. */
     private boolean pause(long start) {
         LockSupport.parkNanos(PAUSE_NANOS);
         return System.nanoTime() - start < timeout.toNanos();
@@ -141,7 +148,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
     private <T> T accepted(Decoder<T> decoder, int length) throws E {
         StatusCode status = status(length);
         if (status != StatusCode.OK) {
-            throw failure(status, "service " + service + " answers " + status.csName(), null);
+            throw failure(status, "service " + service + " returned " + status.csName(), null);
         }
         return decoded(decoder, answer, length);
     }
@@ -151,7 +158,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         if (message == null) {
             throw failure(
                     StatusCode.MESSAGE_ERROR,
-                    "service " + service + " sent " + length + " bytes that make no sense",
+                    "service " + service + " sent a malformed message of " + length + " bytes",
                     null);
         }
         return message;
@@ -206,7 +213,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         closed = true;
         client.abandon();
         try {
-            // Shared memory must not be unmapped while it is read.
+            // Shared memory must not be unmapped while the reader thread uses it.
             if (reader == null || reader.join(timeout)) {
                 client.close();
             }

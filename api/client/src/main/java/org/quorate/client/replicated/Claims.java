@@ -11,16 +11,19 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.client.FencingToken;
 import org.quorate.client.Member;
 
-/** Who wants something that one can have, in the order of asking. The first one has it, until it gives it back or is gone. */
+/**
+ * The replicated queue of claims on an exclusive resource, in request order. The first claimant holds the resource
+ * until it releases it or leaves the group.
+ */
 final class Claims implements Machine {
     /**
-     * One who wants it.
+     * A request for the resource.
      *
-     * @param number tells claims of one session apart
+     * @param number distinguishes the claims of one session
      */
     record Claim(Session session, long number) {}
 
-    /** Who has it, by a token greater than all that were granted before. */
+    /** The claim that holds the resource, with a token that is greater than all tokens granted before. */
     record Holder(Claim claim, FencingToken token) {}
 
     private static final byte CLAIM = 1;

@@ -11,7 +11,7 @@ import org.quorate.client.FencingGate;
 import org.quorate.client.FencingToken;
 
 /**
- * A lock that one in the cluster has at a time; the others wait in the order of asking.
+ * A cluster-wide exclusive lock. Waiters acquire it in the order of their requests.
  *
  * <pre>{@code
  * try (ClusterLock lock = ClusterLock.join(cluster, "backup");
@@ -20,18 +20,20 @@ import org.quorate.client.FencingToken;
  * }
  * }</pre>
  *
- * <p>It is granted in the part of the cluster that has quorum only. Who is cut off, dies or loses quorum has lost it, and the next one gets it; that the
- * former holder learns of it at the same moment no lock can promise, as its process may stand still. So the resource has to refuse it: each
- * grant has a greater {@link FencingToken}, and a {@link FencingGate} keeps out older ones. If all members leave and others
- * come while the ring stays the same, this rests on clocks: the newcomers' must show a later time than those of the others did.
+ * <p>The lock is granted only in the quorate partition. A holder that is partitioned, crashes or loses quorum loses the
+ * lock, and the next waiter acquires it. No lock can guarantee that the former holder notices this at the same moment,
+ * because its process may be stalled. The resource must therefore reject the former holder: each grant has a greater
+ * {@link FencingToken}, and a {@link FencingGate} rejects older tokens. If all members leave and others join while the
+ * ring stays the same, the order of the tokens depends on wall clocks: the clocks of the new members must show a later
+ * time than those of the old members did.
  *
- * <p>Any thread may call; threads of one process exclude each other as well.
+ * <p>This class is thread-safe. Threads of the same process also exclude each other.
  */
 public final class ClusterLock implements AutoCloseable {
     private final Claims claims = new Claims();
     private final Replica replica;
     private final Telling telling;
-    /** Those that wait and the one that has it. Under the replica's lock. */
+    /** The grants that are waiting for the lock or holding it. The replica's lock guards this list. */
     private final List<Grant> wanted = new ArrayList<>();
 
     private long numbers;
@@ -43,20 +45,23 @@ public final class ClusterLock implements AutoCloseable {
     }
 
     /**
-     * Becomes one of those who may have the lock.
+     * Joins the group of processes that may acquire the lock.
      *
-     * @param name of the lock, up to 100 bytes of UTF-8
-     * @throws ClusterTimeoutException if another of them does not say what it knows; names it
+     * @param name the name of the lock, up to 100 bytes of UTF-8
+     * @throws ClusterTimeoutException if another member does not report its state within 30 s; the message names that
+     *     member
      */
     public static ClusterLock join(Cluster cluster, String name) {
         return new ClusterLock(cluster, name);
     }
 
     /**
-     * Waits for the lock.
+     * Waits for the lock and acquires it.
      *
-     * @throws ClusterTimeoutException if it is not granted in time; says who has it, or what else is in the way
-     * @throws ClusterException if this has been closed
+     * @param patience the maximum time to wait
+     * @throws ClusterTimeoutException if the lock is not granted in time; the message names the holder or whatever else
+     *     prevents the grant
+     * @throws ClusterException if this lock has been closed
      */
     public Grant acquire(Duration patience) {
         long end = replica.end(patience);
@@ -67,7 +72,7 @@ public final class ClusterLock implements AutoCloseable {
         });
         boolean done = false;
         try {
-            replica.await(() -> grant.token != null, end, "it was granted", this::holder);
+            replica.await(() -> grant.token != null, end, "the lock was granted", this::holder);
             done = true;
             return grant;
         } finally {
@@ -79,8 +84,9 @@ public final class ClusterLock implements AutoCloseable {
 
     private String holder() {
         return claims.holder()
-                .map(holder -> holder.claim().session().member() + " has it, token " + holder.token())
-                .orElse("nobody has it");
+                .map(holder ->
+                        "the lock is held by " + holder.claim().session().member() + " with token " + holder.token())
+                .orElse("the lock has no holder");
     }
 
     private void onNews(Replica now) {
@@ -93,7 +99,7 @@ public final class ClusterLock implements AutoCloseable {
         }
     }
 
-    /** The lock, for as long as it lasts. */
+    /** Represents ownership of the lock until it is released or lost. */
     public final class Grant implements AutoCloseable {
         private final OwnClaim claim;
         private final List<Runnable> listeners = new ArrayList<>();
@@ -115,7 +121,10 @@ public final class ClusterLock implements AutoCloseable {
                     .ifPresent(holder -> token = holder.token());
         }
 
-        /** While the members compare what they have nothing is lost: mostly somebody has just joined. */
+        /**
+         * Returns whether the grant is lost. It is not lost while the members compare their states, which usually means
+         * only that a member has joined.
+         */
         private boolean isOver(Replica now) {
             return switch (now.phase()) {
                 case FORMING -> false;
@@ -130,7 +139,7 @@ public final class ClusterLock implements AutoCloseable {
 
         private void lose() {
             isLost = true;
-            end(); // first, so that a listener does not find the lock still held
+            end(); // This comes first, so that no listener sees the lock as still held.
             listeners.forEach(telling::tell);
         }
 
@@ -140,7 +149,7 @@ public final class ClusterLock implements AutoCloseable {
             claim.giveBack(replica);
         }
 
-        /** Proves to a resource that this grant is newer than all before. */
+        /** Returns the token that proves to a resource that this grant is newer than all earlier ones. */
         public FencingToken token() {
             FencingToken granted = token;
             if (granted == null) {
@@ -149,12 +158,18 @@ public final class ClusterLock implements AutoCloseable {
             return granted;
         }
 
-        /** Whether the lock is still held, as far as this process knows. Before something that cannot be undone show the {@link #token}. */
+        /**
+         * Returns whether the lock is still held, as far as this process knows. Before an irreversible action, present
+         * the {@link #token} to the resource.
+         */
         public boolean isHeld() {
             return !isOver;
         }
 
-        /** Has the listener called, by a thread of the lock's own, when the lock is lost; at once if it is already. Not after {@link #close}. */
+        /**
+         * Registers a listener that is called when the lock is lost, or immediately if it is already lost. The listener
+         * runs on a thread that belongs to the lock. It is not called after {@link #close}.
+         */
         public void onLost(Runnable listener) {
             boolean _ = replica.locked(() -> {
                 if (isLost) {
@@ -164,7 +179,7 @@ public final class ClusterLock implements AutoCloseable {
             });
         }
 
-        /** Gives the lock back; does nothing if it has been lost. */
+        /** Releases the lock. This has no effect if the lock has been lost. */
         @Override
         public void close() {
             boolean _ = replica.locked(() -> {
@@ -176,7 +191,10 @@ public final class ClusterLock implements AutoCloseable {
         }
     }
 
-    /** Leaves. What this process had is free, and {@link Grant#onLost} is not called for it. */
+    /**
+     * Leaves the lock's group. If this process holds the lock, it is released, and the {@link Grant#onLost} listeners
+     * are not called.
+     */
     @Override
     public void close() {
         List<Grant> open = replica.locked(() -> List.copyOf(wanted));

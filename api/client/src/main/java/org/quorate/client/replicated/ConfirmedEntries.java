@@ -10,11 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.client.FencingToken;
 
 /**
- * What readers and the listener of a map see: the entries as of the last version that every member has applied. A node that is cut off
- * can apply changes that nobody else has and that the merge discards, so applied changes wait here until they are confirmed.
+ * Holds what the readers and the listener of a map see: the entries as of the last version that every member has
+ * applied. A partitioned node can apply changes that no other node has and that the merge discards, so applied changes
+ * wait here until they are confirmed.
  */
 final class ConfirmedEntries {
-    /** @param value {@code null} for a removal */
+    /**
+     * A change that has been applied but not confirmed.
+     *
+     * @param value the new value, or {@code null} for a removal
+     */
     @SuppressWarnings("ArrayRecordComponent") // Values are never modified, and are shared with the applied entries.
     private record Change(FencingToken version, String key, byte @Nullable [] value) {}
 
@@ -27,7 +32,7 @@ final class ConfirmedEntries {
         this.listener = listener;
     }
 
-    /** In the order of the keys. */
+    /** Returns the confirmed entries, sorted by key. */
     Map<String, byte[]> entries() {
         return Collections.unmodifiableMap(entries);
     }
@@ -36,18 +41,21 @@ final class ConfirmedEntries {
         return version;
     }
 
-    /** A change was applied on this member. */
+    /** Records a change that was applied on this member. */
     void onApplied(FencingToken applied, String key, byte @Nullable [] value) {
         unconfirmed.add(new Change(applied, key, value));
     }
 
-    /** The applied entries were replaced with another member's; they are shown once this version is confirmed. */
+    /**
+     * Records that the applied entries were replaced with another member's. They become visible once this version is
+     * confirmed.
+     */
     void onReplaced(FencingToken applied, Map<String, byte[]> replacement) {
         unconfirmed.clear();
         difference(entries, replacement).forEach((key, value) -> onApplied(applied, key, value));
     }
 
-    /** Every member has applied all changes up to this version. */
+    /** Makes the changes up to this version visible, because every member has applied them. */
     void confirm(FencingToken confirmed) {
         version = confirmed;
         while (!unconfirmed.isEmpty() && unconfirmed.element().version.compareTo(confirmed) <= 0) {
@@ -56,7 +64,7 @@ final class ConfirmedEntries {
         }
     }
 
-    /** Takes what another member has seen confirmed, unless this member has seen more. */
+    /** Adopts another member's confirmed entries, unless this member has a later confirmed version. */
     void adopt(FencingToken confirmed, Map<String, byte[]> theirs) {
         if (confirmed.compareTo(version) >= 0) {
             version = confirmed;
@@ -73,7 +81,9 @@ final class ConfirmedEntries {
         listener.onChange(key, value);
     }
 
-    /** The changes that turn one map into the other, in the order of the keys; {@code null} stands for a removal. */
+    /**
+     * Returns the changes that turn one map into the other, sorted by key. A {@code null} value stands for a removal.
+     */
     static Map<String, byte @Nullable []> difference(Map<String, byte[]> from, Map<String, byte[]> to) {
         Map<String, byte @Nullable []> changes = new TreeMap<>();
         from.keySet().stream().filter(key -> !to.containsKey(key)).forEach(key -> changes.put(key, null));

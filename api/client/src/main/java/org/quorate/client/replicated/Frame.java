@@ -11,32 +11,35 @@ import org.quorate.client.ClusterException;
 import org.quorate.client.FencingToken;
 import org.quorate.client.Member;
 
-/** What the members of a replica's group send each other: a byte with the format, one with the kind, then the fields, big endian. */
+/**
+ * A message between the members of a replica's group. It is encoded as a format byte, a type byte and the fields in
+ * big-endian order.
+ */
 sealed interface Frame {
     byte FORMAT = 1;
 
-    /** Calls for a round. */
+    /** Starts a round of state comparison. */
     record Begin(long number) implements Frame {}
 
     /**
-     * What a member has, and what it is.
+     * Reports a member's identity and state.
      *
-     * @param next number of its first operation that may not have been applied
-     * @param epochMicros what its clock shows
+     * @param next the number of the member's first operation that may not have been applied
+     * @param epochMicros the member's wall-clock time
      */
     record Announcement(Round round, long incarnation, long next, StateId state, Standing standing, long epochMicros)
             implements Frame {}
 
-    /** The newest state, for those that lack it. */
+    /** Carries the newest state to the members that lack it. */
     record Snapshot(Round round, byte[] content) implements Frame {}
 
-    /** The member's node has another opinion of quorum. */
+    /** Reports that the quorum state of the member's node has changed. */
     record Opinion(Standing standing) implements Frame {}
 
-    /** Something for all to do. */
+    /** Carries an operation for all members to apply. */
     record Operation(long incarnation, long number, byte[] content) implements Frame {}
 
-    /** The member has applied everything up to this version. */
+    /** Reports that the member has applied all operations up to this version. */
     record Applied(Round round, FencingToken version) implements Frame {}
 
     default byte[] encode() {
@@ -80,15 +83,15 @@ sealed interface Frame {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // there is none in memory
+            throw new UncheckedIOException(e); // In-memory streams do not fail.
         }
         return bytes.toByteArray();
     }
 
     /**
-     * The opposite of {@link #encode}.
+     * Decodes the result of {@link #encode}.
      *
-     * @throws ClusterException if it is no such message
+     * @throws ClusterException if the message is malformed or has an unknown format
      */
     static Frame decode(Member sender, byte[] message) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(message))) {
@@ -115,8 +118,8 @@ sealed interface Frame {
             };
         } catch (IOException e) {
             throw new ClusterException(
-                    "member " + sender + " sends what this version does not understand (" + e.getMessage()
-                            + "): all members of a group need the same program, or versions that fit",
+                    "member " + sender + " sent a message that this version cannot decode (" + e.getMessage()
+                            + "); all members of a group must run the same program in compatible versions",
                     e);
         }
     }
@@ -141,7 +144,7 @@ sealed interface Frame {
         return new Standing(new RingId(in.readInt(), in.readLong()), in.readBoolean());
     }
 
-    /** A token as {@link FencingToken#toBytes} gives it. */
+    /** Reads a token in the encoding of {@link FencingToken#toBytes}. */
     static FencingToken readToken(DataInputStream in) throws IOException {
         return new FencingToken(in.readLong(), in.readLong());
     }

@@ -9,7 +9,8 @@ import org.quorate.client.FencingToken;
 import org.quorate.client.Member;
 
 /**
- * Has one of the members lead until it leaves, dies or is cut off from quorum; then the one that has been there longest leads.
+ * Elects one member as the leader until it leaves, crashes or is partitioned from the quorum. The longest-standing
+ * candidate then takes over.
  *
  * <pre>{@code
  * try (LeaderElection election = LeaderElection.join(cluster, "scheduler", leadership -> {
@@ -17,8 +18,9 @@ import org.quorate.client.Member;
  * })) { … }
  * }</pre>
  *
- * <p>In a part of the cluster without quorum nobody leads. A leader whose process stands still does not know yet that another one leads; what it acts
- * on has to refuse it by the term, a {@link FencingToken}, as with {@link ClusterLock}.
+ * <p>A partition without quorum has no leader. A leader whose process is stalled does not yet know that it has been
+ * replaced. The resources that it acts on must therefore reject it by its term, which is a {@link FencingToken}, as
+ * with {@link ClusterLock}.
  */
 public final class LeaderElection implements AutoCloseable {
     private final Claims claims = new Claims();
@@ -30,11 +32,11 @@ public final class LeaderElection implements AutoCloseable {
     private volatile Leadership now = Leadership.NOBODY;
 
     /**
-     * Who leads.
+     * The current leader and its term.
      *
-     * @param leader nobody while there is no quorum, and between two leaders
-     * @param term greater for each new leader; {@link FencingToken#NONE} if there is none
-     * @param isOwn whether it is this member
+     * @param leader the leader; empty while there is no quorum, and between two leaders
+     * @param term a token that is greater for each new leader, or {@link FencingToken#NONE} if there is no leader
+     * @param isOwn whether this member is the leader
      */
     public record Leadership(Optional<Member> leader, FencingToken term, boolean isOwn) {
         static final Leadership NOBODY = new Leadership(Optional.empty(), FencingToken.NONE, false);
@@ -58,24 +60,25 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /**
-     * Becomes a candidate.
+     * Joins the election as a candidate.
      *
-     * @param name of what is to be led, up to 100 bytes of UTF-8
-     * @param listener called with each change, in order, by a thread of the election's own
-     * @throws ClusterTimeoutException if another member does not say what it knows; names it
+     * @param name the name of the election, up to 100 bytes of UTF-8
+     * @param listener called with each change, in order, on a thread that belongs to the election
+     * @throws ClusterTimeoutException if another member does not report its state within 30 s; the message names that
+     *     member
      */
     public static LeaderElection join(Cluster cluster, String name, Consumer<Leadership> listener) {
         return new LeaderElection(cluster, name, listener);
     }
 
-    /** Who leads, as far as this member knows. */
+    /** Returns the current leadership, as far as this member knows. */
     public Leadership now() {
         return now;
     }
 
     private void onNews(Replica replica) {
         if (replica.phase() == Replica.Phase.FORMING) {
-            return; // mostly somebody has just joined
+            return; // This usually means only that a member has joined.
         }
         OwnClaim own = candidacy;
         if (own != null && replica.phase() == Replica.Phase.QUORATE) {
@@ -97,7 +100,10 @@ public final class LeaderElection implements AutoCloseable {
         return new Leadership(Optional.of(leader), holder.token(), leader.equals(self));
     }
 
-    /** Leaves; another member leads then. The listener is told that this one does not. */
+    /**
+     * Leaves the election. If this member was the leader, another member takes over. The listener is notified that this
+     * member does not lead.
+     */
     @Override
     public void close() {
         replica.close();

@@ -7,33 +7,33 @@ import java.util.List;
 import org.quorate.client.FencingToken;
 
 /**
- * State that all members have alike: it depends on nothing but what it is told, in the same order everywhere. Called by one thread at a time,
- * under the {@link Replica}'s lock.
+ * A deterministic state machine that is identical on all members, because it depends only on its inputs, which have the
+ * same order everywhere. It is called by one thread at a time, under the {@link Replica}'s lock.
  */
 interface Machine {
-    /** The answer to an operation that was meant to do nothing. */
+    /** The result of an operation that succeeded, and of an empty operation. */
     byte DONE = 1;
 
     /**
-     * Does an operation.
+     * Applies an operation.
      *
-     * @param token greater than all before, everywhere
-     * @return for the one who asked
+     * @param token a token that is greater than all earlier ones on any member
+     * @return the result for the member that submitted the operation
      */
     byte apply(Session sender, byte[] operation, FencingToken token);
 
     /**
-     * Operations count from now on, with these members.
+     * Signals that operations take effect from now on, with the given members.
      *
-     * @param token as above
+     * @param token a token that is greater than all earlier ones on any member
      */
     void begin(List<Session> present, FencingToken token);
 
-    /** Every member has done all operations up to this version, so no later state lacks them. */
+    /** Signals that every member has applied all operations up to this version, so that no later state lacks them. */
     default void confirm(FencingToken version) {}
 
     void write(DataOutputStream out) throws IOException;
 
-    /** Takes the state that {@link #write} wrote in place of its own. */
+    /** Replaces the state with one that {@link #write} wrote. */
     void read(DataInputStream in) throws IOException;
 }

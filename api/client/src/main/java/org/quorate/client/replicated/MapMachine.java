@@ -16,28 +16,31 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.FencingToken;
 
-/** Keys and values. Operations act on the applied entries; readers and the listener see the {@link ConfirmedEntries}. */
+/**
+ * The state machine of a replicated map. Operations act on the applied entries; readers and the listener see the
+ * {@link ConfirmedEntries}.
+ */
 final class MapMachine implements Machine {
-    /** The value was not the expected one. */
+    /** The result of an operation that did not find the expected value. */
     static final byte DIFFERS = 2;
-    /** The map would become too large. */
+    /** The result of an operation that would make the map too large. */
     static final byte FULL = 3;
 
-    /** What an entry takes beside its bytes, about. */
+    /** The approximate overhead of an entry, in bytes. */
     private static final int ENTRY_BYTES = 64;
 
     private final Map<String, byte[]> entries = new TreeMap<>();
     private final ConfirmedEntries confirmed;
     private long bytes;
 
-    /** Whether the entries have come from another member since operations last counted. */
+    /** Whether the entries were replaced with another member's since operations last took effect. */
     private boolean isReplaced;
 
     MapMachine(ReplicatedMap.Listener listener) {
         this.confirmed = new ConfirmedEntries(listener);
     }
 
-    /** What has to be there before: anything, nothing, or this. */
+    /** The precondition of an operation: any value, no value, or a specific value. */
     enum Condition {
         ANY('*'),
         ABSENT('-'),
@@ -55,15 +58,15 @@ final class MapMachine implements Machine {
                     return one;
                 }
             }
-            throw new IOException("an unknown condition " + sign);
+            throw new IOException("unknown condition " + sign);
         }
     }
 
     /**
-     * An operation.
+     * Encodes an operation.
      *
-     * @param expected for {@link Condition#EQUAL}
-     * @param value nothing to remove the key
+     * @param expected the expected value for {@link Condition#EQUAL}
+     * @param value the new value, or {@code null} to remove the key
      */
     static byte[] operation(String key, Condition condition, byte @Nullable [] expected, byte @Nullable [] value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -77,7 +80,7 @@ final class MapMachine implements Machine {
                 write(out, value);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // there is none in memory
+            throw new UncheckedIOException(e); // In-memory streams do not fail.
         }
         return bytes.toByteArray();
     }
@@ -108,7 +111,7 @@ final class MapMachine implements Machine {
             confirmed.onApplied(token, key, value);
             return DONE;
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // a member of this version wrote it
+            throw new UncheckedIOException(e); // A member of the same version encoded the operation.
         }
     }
 
@@ -134,12 +137,12 @@ final class MapMachine implements Machine {
         confirmed.confirm(version);
     }
 
-    /** The confirmed value. */
+    /** Returns the confirmed value of a key. */
     byte @Nullable [] get(String key) {
         return confirmed.entries().get(key);
     }
 
-    /** The confirmed entries, in the order of the keys. */
+    /** Returns the confirmed entries, sorted by key. */
     Set<Map.Entry<String, byte[]>> entries() {
         return confirmed.entries().entrySet();
     }
@@ -173,8 +176,8 @@ final class MapMachine implements Machine {
         ConfirmedEntries.difference(entries, other).forEach(this::set);
         isReplaced = true;
 
-        // An older member does not say what is confirmed. Only a member that has seen nothing yet shows its entries at
-        // once.
+        // A member of an older version does not send what is confirmed. Its entries become visible immediately only on
+        // a member that has not seen anything yet.
         FencingToken version = in.available() > 0 ? Frame.readToken(in) : FencingToken.NONE;
         Map<String, byte[]> shown = new TreeMap<>(entries);
         while (in.available() > 0) {
@@ -196,7 +199,7 @@ final class MapMachine implements Machine {
     private static byte[] readBytes(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > in.available()) {
-            throw new IOException("a length of " + length + " where " + in.available() + " bytes are left");
+            throw new IOException("invalid length " + length + " with " + in.available() + " bytes remaining");
         }
         return in.readNBytes(length);
     }

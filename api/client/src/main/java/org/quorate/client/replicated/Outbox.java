@@ -12,7 +12,7 @@ import org.quorate.client.Group;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.client.connection.Scheduling;
 
-/** Sends by a thread of its own, as the group's listener must not wait while its node holds back senders. */
+/** Sends frames on a separate thread, because the group's listener must not block while flow control is active. */
 final class Outbox {
     private static final long RETRY_NANOS = 10_000_000;
 
@@ -25,7 +25,7 @@ final class Outbox {
     private volatile boolean hasWaiting;
     private volatile boolean isClosed;
     private volatile @Nullable Group group;
-    /** Counts how often {@link #clear} took something back. */
+    /** Counts the calls of {@link #clear}. */
     private final AtomicLong clearings = new AtomicLong();
 
     Outbox(Scheduling scheduling, String name) {
@@ -35,7 +35,7 @@ final class Outbox {
         this.task = scheduling.newTask(name + "-sending", this::run);
     }
 
-    /** What waited so far is sent, too. */
+    /** Starts sending, beginning with the frames that are already queued. */
     void start(Group to) {
         group = to;
         task.start();
@@ -44,7 +44,7 @@ final class Outbox {
     void add(Frame frame) {
         lock.lock();
         try {
-            // of several the last one says it all
+            // The latest acknowledgment supersedes the previous one.
             if (frame instanceof Frame.Applied && waiting.peekLast() instanceof Frame.Applied) {
                 waiting.removeLast();
             }
@@ -56,7 +56,7 @@ final class Outbox {
         changes.signal();
     }
 
-    /** Takes back what has not been sent. */
+    /** Discards the frames that have not been sent. */
     void clear() {
         lock.lock();
         try {
@@ -100,12 +100,12 @@ final class Outbox {
                 to.send(message);
                 return;
             } catch (ClusterTimeoutException | RequestRefusedException e) {
-                // the ring is forming anew: once more, unless that takes it back
+                // A new ring is forming. The send is retried unless the ring change clears the outbox.
                 scheduling.pause(RETRY_NANOS);
             } catch (ClusterUnavailableException e) {
-                return; // a new membership begins with a new round
+                return; // The next membership starts with a new round.
             } catch (ClusterException e) {
-                return; // the membership is over, and its listener knows why
+                return; // The membership has ended, and its listener has the reason.
             }
         }
     }

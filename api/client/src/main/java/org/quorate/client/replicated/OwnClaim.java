@@ -1,6 +1,9 @@
 package org.quorate.client.replicated;
 
-/** A claim of this process, which it keeps up: after a partition the others may have dropped it. Used under the {@link Replica}'s lock. */
+/**
+ * A claim of this process, which is renewed if the other members have dropped it during a partition. It is used under
+ * the {@link Replica}'s lock.
+ */
 final class OwnClaim {
     private final long number;
     private final Claims.Claim claim;
@@ -12,14 +15,17 @@ final class OwnClaim {
         this.request = replica.post(Claims.claim(number));
     }
 
-    /** Claims again if the claim has been dropped. */
+    /** Submits the claim again if it has been dropped. */
     void keepUp(Replica replica, Claims claims) {
         if (request.isApplied() && !claims.has(claim)) {
             request = replica.post(Claims.claim(number));
         }
     }
 
-    /** Without quorum claims come and go without a trace: they would pile up. */
+    /**
+     * Releases the claim. A claim that was never sent is simply canceled, because claims and releases would otherwise
+     * pile up while there is no quorum.
+     */
     void giveBack(Replica replica) {
         if (!replica.takeBack(request)) {
             var _ = replica.post(Claims.giveBack(number));

@@ -39,24 +39,30 @@ import org.quorate.client.connection.Scheduling;
 import org.quorate.client.service.ConnectedCluster;
 
 /**
- * A member's copy of a {@link Machine}. All copies are alike, because all members start from the same state and do the same operations in the
- * order of the group's messages.
+ * A member's copy of a {@link Machine}. All copies are identical, because all members start from the same state and
+ * apply the same operations in the order of the group's messages.
  *
- * <p>After each change of members or ring there is a round: the first member calls for it, each says what it has, and all go on from the newest
- * state, which one of its owners sends if others lack it. Until then operations do nothing, and neither do they unless the nodes of all
- * members say that this ring has quorum. Whoever sent one sends it again when they count again; {@link Sessions} sees to it that it is done
- * once. As all this happens by messages of the group, all members do it at the same place among the operations.
+ * <p>Each membership or ring change is followed by a round. The first member starts it, each member announces its
+ * state, and all continue from the newest state. If some members lack that state, one of its owners sends it.
+ * Operations are ignored until the round is complete, and also unless the nodes of all members report that this ring
+ * has quorum. The sender retransmits an operation when operations take effect again, and {@link Sessions} ensures that
+ * it is applied only once. Because all of this is driven by group messages, all members do it at the same position
+ * among the operations.
  *
- * <p>An operation is confirmed when every member has done it. From then on each state that has any of these members in its past has it.
+ * <p>An operation is confirmed when every member has applied it. From then on, every state that descends from any of
+ * these members contains it.
  */
 final class Replica implements AutoCloseable {
-    /** What operations do at present. */
+    /** Determines whether operations currently take effect. */
     enum Phase {
-        /** Nothing: the members are comparing their states, or do not know yet whether there is quorum. */
+        /**
+         * Operations are ignored, because the members are comparing their states or do not yet know whether there is
+         * quorum.
+         */
         FORMING,
-        /** Nothing: there is no quorum, or no connection to the node. */
+        /** Operations are ignored, because there is no quorum or no connection to the node. */
         NO_QUORUM,
-        /** What they are meant to. */
+        /** Operations take effect. */
         QUORATE
     }
 
@@ -81,7 +87,7 @@ final class Replica implements AutoCloseable {
     private RingId ring = RingId.NONE;
     private Standing ownStanding = Standing.UNKNOWN;
     private long rounds;
-    /** Counts the changes of members or ring. */
+    /** Counts the membership and ring changes. */
     private long comparisons;
 
     private @Nullable Round round;
@@ -96,10 +102,10 @@ final class Replica implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Joins.
+     * Joins the group.
      *
-     * @param kind of the machine, for the group's name and for messages
-     * @param news called under the lock after everything that may have changed something
+     * @param kind the kind of state machine, used in the group's name and in error messages
+     * @param news called under the lock after every event that may have changed the state
      */
     Replica(Cluster cluster, String kind, String name, Machine machine, Consumer<Replica> news) {
         ConnectedCluster connected = connected(cluster, kind);
@@ -126,28 +132,28 @@ final class Replica implements AutoCloseable {
     }
 
     /**
-     * The cluster with what only this module needs of it.
+     * Returns the cluster as its implementation class, which has the methods that only this module needs.
      *
-     * @throws IllegalArgumentException if it is of another class
+     * @throws IllegalArgumentException if the cluster is of another class
      */
     static ConnectedCluster connected(Cluster cluster, String kind) {
         if (cluster instanceof ConnectedCluster connected) {
             return connected;
         }
         throw new IllegalArgumentException("a replicated " + kind
-                + " needs a cluster that Cluster.connect, an EmbeddedNode or a TestCluster gave, not "
+                + " needs a cluster obtained from Cluster.connect, an EmbeddedNode or a TestCluster, not "
                 + cluster.getClass().getName());
     }
 
     /**
-     * Waits until this member has what the others have, for the first time.
+     * Waits until this member has synchronized its state with the other members for the first time.
      *
-     * @throws ClusterTimeoutException if one of them does not say what it has; it has been closed then
+     * @throws ClusterTimeoutException if a member does not announce its state; the replica is closed in that case
      */
     void awaitState() {
         boolean done = false;
         try {
-            await(() -> hasState, end(FIRST_STATE), "it had what the other members have", this::behind);
+            await(() -> hasState, end(FIRST_STATE), "the state was synchronized with the other members", this::behind);
             done = true;
         } finally {
             if (!done) {
@@ -156,9 +162,12 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    // ---- what the group and the node say
+    // ---- Events from the group and the node
 
-    /** An empty value means that this member may have missed a loss of quorum, so it assumes one. */
+    /**
+     * Handles a quorum change. An empty value means that this member may have missed a loss of quorum, so it assumes
+     * one.
+     */
     private void onQuorum(Optional<Quorum> known) {
         told(() -> {
             ownStanding =
@@ -180,7 +189,8 @@ final class Replica implements AutoCloseable {
         @Override
         public void onRing(RingChange change) {
             told(() -> {
-                // the first one only says which ring it was joined in, and the other members are not told
+                // The first event only reports the ring in which this member joined, and the other members do not
+                // receive it.
                 boolean isFirst = ring.equals(RingId.NONE);
                 boolean isOther = !ring.equals(change.ring());
                 ring = change.ring();
@@ -231,9 +241,9 @@ final class Replica implements AutoCloseable {
         changes.signal();
     }
 
-    // ---- a round
+    // ---- Rounds
 
-    /** Who is here has changed: nothing is done until all have said what they have. */
+    /** Starts over after a membership change. No operation is applied until all members have announced their states. */
     private void compare() {
         comparisons++;
         round = null;
@@ -249,7 +259,10 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    /** The first call after a change counts, also one that was meant for the change before: it comes to all members here. */
+    /**
+     * Accepts the first request for a round after a change, even one that was meant for the previous change, because
+     * all members receive it at this same position.
+     */
     private void onBegin(Round begun) {
         if (round == null) {
             round = begun;
@@ -257,7 +270,10 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    /** All members end the round at the same place, and have to know the ring by then. */
+    /**
+     * Announces this member's state once the ring is known. All members finish the round at the same position and must
+     * know the ring by then.
+     */
     private void announce() {
         if (round != null && !ring.equals(RingId.NONE)) {
             outbox.add(new Frame.Announcement(
@@ -294,7 +310,7 @@ final class Replica implements AutoCloseable {
     private Frame.Announcement announcement(Member member) {
         Frame.Announcement found = announced.get(member);
         if (found == null) {
-            throw new IllegalStateException(member + " has announced nothing");
+            throw new IllegalStateException(member + " has not announced its state");
         }
         return found;
     }
@@ -331,7 +347,7 @@ final class Replica implements AutoCloseable {
             sessions.write(out);
             machine.write(out);
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // there is none in memory
+            throw new UncheckedIOException(e); // In-memory streams do not fail.
         }
         return bytes.toByteArray();
     }
@@ -341,13 +357,13 @@ final class Replica implements AutoCloseable {
             sessions.read(in);
             machine.read(in);
         } catch (IOException e) {
-            throw new ClusterException(what + ": the state that another member sent makes no sense", e);
+            throw new ClusterException(what + ": another member sent a malformed snapshot", e);
         }
     }
 
-    // ---- operations
+    // ---- Operations
 
-    /** Whether operations count may have changed. */
+    /** Recomputes whether operations take effect. */
     private void judge() {
         Phase now = isInStep ? quorumOfAll() : Phase.FORMING;
         boolean begins = now == Phase.QUORATE && phase != Phase.QUORATE;
@@ -366,7 +382,8 @@ final class Replica implements AutoCloseable {
             }
             isQuorate &= standing.isQuorate();
         }
-        // an application may outlive all state directories of its cluster, whose rings are numbered from the start then
+        // An application may outlive all state directories of its cluster, after which ring sequence numbers start
+        // over.
         boolean isOfOtherTimes = Long.compareUnsigned(state.version().ringSequence(), ring.seq()) > 0;
         return isQuorate && !isOfOtherTimes ? Phase.QUORATE : Phase.NO_QUORUM;
     }
@@ -390,9 +407,9 @@ final class Replica implements AutoCloseable {
     }
 
     /**
-     * Members that have all left took their count of versions with them, and the ring may be the same still. The nodes keep nothing for a group
-     * without members, so only the time tells that these members come after those. No operation takes less than 1 µs, so the count never
-     * overtakes the clock.
+     * Returns the first version after a round. If all members have left, their version counter is lost, while the ring
+     * may still be the same. The nodes keep nothing for a group without members, so only the wall clock shows that the
+     * current members come after those. No operation takes less than 1 µs, so the counter never overtakes the clock.
      */
     private FencingToken firstVersion() {
         FencingToken next = nextVersion();
@@ -451,21 +468,23 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    // ---- what this process wants; by its threads
+    // ---- Requests from this process's threads
 
     /**
-     * Has an operation done and waits until every member has done it.
+     * Submits an operation and waits until every member has applied it.
      *
-     * @return the machine's answer
-     * @throws ClusterTimeoutException if it is not in time; if it was not sent by then, it never will be, and what was sent is done before the next one
+     * @return the state machine's result
+     * @throws ClusterTimeoutException if that does not happen in time; an operation that has not been sent by then is
+     *     never sent, and one that has been sent is applied before the next one
      */
     byte ask(byte[] operation, Duration patience) {
         return ask(operation, end(patience));
     }
 
     /**
-     * As {@link #ask}, but if the answer is {@link Machine#DONE} it also waits until every member knows that the operation is confirmed.
-     * An empty operation that is sent after the confirmation is ordered behind it, so who has done that one in the same round knows.
+     * Works like {@link #ask}, but if the result is {@link Machine#DONE}, it also waits until every member knows that
+     * the operation is confirmed. An empty operation that is sent after the confirmation is ordered behind it, so a
+     * member that has applied the empty operation in the same round knows of the confirmation.
      */
     byte askUntilKnown(byte[] operation, Duration patience) {
         long end = end(patience);
@@ -484,7 +503,7 @@ final class Replica implements AutoCloseable {
     private byte ask(byte[] operation, long end) {
         Requests.@Nullable Request request = null;
         while (request == null) {
-            await(requests::hasRoom, end, "it was the turn of this operation", this::behind);
+            await(requests::hasRoom, end, "the operation could be submitted", this::behind);
             request = locked(() -> requests.hasRoom() ? submit(operation, true) : null);
         }
         Requests.Request made = request;
@@ -500,12 +519,12 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    /** Has an operation done, at some time. */
+    /** Submits an operation without waiting for it. */
     Requests.Request post(byte[] operation) {
         return locked(() -> submit(operation, false));
     }
 
-    /** Whether a posted operation was never sent, and now never will be. */
+    /** Cancels a posted operation if it has not been sent, and returns whether it did. */
     boolean takeBack(Requests.Request request) {
         return locked(() -> requests.takeBack(request));
     }
@@ -519,11 +538,11 @@ final class Replica implements AutoCloseable {
     }
 
     /**
-     * Waits for a condition, which takes no lock and is looked at after every event.
+     * Waits for a condition, which must not take a lock and is checked after every event.
      *
-     * @param end on the clock of {@link Scheduling#nanoTime}
-     * @param waitedFor for the exception, after "before"
-     * @param obstacle for the exception, if it is nothing that keeps all operations from being done
+     * @param end the deadline, on the clock of {@link Scheduling#nanoTime}
+     * @param waitedFor the text that follows "before" in the exception's message
+     * @param obstacle supplies the reason for the exception's message, unless something blocks all operations
      */
     void await(BooleanSupplier condition, long end, String waitedFor, Supplier<String> obstacle) {
         try {
@@ -533,7 +552,7 @@ final class Replica implements AutoCloseable {
             }
             if (!held) {
                 throw new ClusterTimeoutException(
-                        what + ": given up before " + waitedFor + "; " + locked(() -> obstacle(obstacle)));
+                        what + ": timed out before " + waitedFor + "; " + locked(() -> obstacle(obstacle)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -541,7 +560,7 @@ final class Replica implements AutoCloseable {
         }
     }
 
-    /** The end of so much patience, for {@link #await}. */
+    /** Converts a timeout to a deadline for {@link #await}. */
     long end(Duration patience) {
         return scheduling.nanoTime() + TimeUnit.NANOSECONDS.convert(patience);
     }
@@ -552,8 +571,8 @@ final class Replica implements AutoCloseable {
             return "there is no connection to the node: " + cause.getMessage();
         }
         return switch (phase()) {
-            case NO_QUORUM -> "this part of the cluster has no quorum";
-            case FORMING -> "members that have not said what they have: " + without(announced.keySet());
+            case NO_QUORUM -> "this partition has no quorum";
+            case FORMING -> "members that have not reported their state: " + without(announced.keySet());
             case QUORATE -> own.get();
         };
     }
@@ -574,7 +593,7 @@ final class Replica implements AutoCloseable {
         return missing.isEmpty() ? "none" : missing.toString();
     }
 
-    // ---- for the machine's owner
+    // ---- Methods for the state machine's owner
 
     <T extends @Nullable Object> T locked(Supplier<T> work) {
         lock.lock();
@@ -603,9 +622,11 @@ final class Replica implements AutoCloseable {
     }
 
     /**
-     * Under the lock. A loss of quorum on this node counts at once. The members agree on it only later, by a message that a broken ring
-     * does not deliver and in a round that a stalled member holds up. Quorum in another ring than the group's does not make the
-     * group's state current, because the group's events may be behind.
+     * Returns the current phase. The caller must hold the lock.
+     *
+     * <p>A loss of quorum on this node counts immediately. The members agree on it only later, through a message that a
+     * broken ring does not deliver and in a round that a stalled member delays. Quorum in a ring other than the group's
+     * does not make the group's state current, because the group's events may lag behind.
      */
     Phase phase() {
         if (!ownStanding.isQuorate()) {
@@ -614,12 +635,12 @@ final class Replica implements AutoCloseable {
         return phase == Phase.QUORATE && !ownStanding.ring().equals(ring) ? Phase.FORMING : phase;
     }
 
-    /** Whether all members have this version; under the lock. */
+    /** Returns whether all members have applied this version. The caller must hold the lock. */
     boolean isConfirmed(FencingToken version) {
         return phase == Phase.QUORATE && version.compareTo(confirmed) <= 0;
     }
 
-    /** Leaves. Who waits for something is told that this has been closed. */
+    /** Leaves the group. Waiting threads get an exception that says that the replica has been closed. */
     @Override
     public void close() {
         isClosed = true;

@@ -12,7 +12,7 @@ import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterTimeoutException;
 
 /**
- * A map that all members have alike, in the memory of each.
+ * A map that is replicated in the memory of every member.
  *
  * <pre>{@code
  * try (ReplicatedMap settings = ReplicatedMap.join(cluster, "settings")) {
@@ -21,32 +21,33 @@ import org.quorate.client.ClusterTimeoutException;
  * }
  * }</pre>
  *
- * <p>Changes happen in the same order everywhere, and in the part of the cluster that has quorum only. A change that has returned is kept as long as
- * one member is left that was there; so have a member on every node, or at least on so many that every part of the cluster with quorum has one.
- * When the last one leaves, the map is gone. After a partition all members have what the part with quorum had.
+ * <p>Changes are applied in the same order on all members, and only in the quorate partition. A change whose call has
+ * returned survives as long as one of the members at that time remains. Therefore run a member on every node, or at
+ * least on enough nodes that every quorate partition contains one. When the last member leaves, the map is lost. After
+ * a partition heals, all members have the contents of the quorate partition.
  *
- * <p>Reads and the listener show a change only when every member has it. So a member that is cut off never shows a change that the merge
- * then discards.
+ * <p>Reads and the listener show a change only when every member has applied it. A partitioned member therefore never
+ * shows a change that the merge later discards.
  *
- * <p>Any thread may call, a listener of this class too.
+ * <p>This class is thread-safe, and its own listener may call it.
  */
 public final class ReplicatedMap implements AutoCloseable {
-    /** Longest key in bytes of UTF-8. */
+    /** The maximum length of a key, in bytes of UTF-8. */
     public static final int MAX_KEY_BYTES = 1024;
 
-    /** Longest value in bytes. */
+    /** The maximum length of a value, in bytes. */
     public static final int MAX_VALUE_BYTES = 1_000_000;
 
-    /** How large the map may become: all keys and values, and 64 bytes for each entry. */
+    /** The maximum size of the map, in bytes. It counts all keys and values, plus 64 bytes for each entry. */
     public static final long MAX_BYTES = 64L << 20;
 
-    /** Hears of changes; called by a thread of the map's own, in order. */
+    /** Receives the changes to a map, in order, on a thread that belongs to the map. */
     @FunctionalInterface
     public interface Listener {
         /**
-         * An entry is another one now. After a partition or a restart that may be several changes in one.
+         * Signals that an entry has changed. After a partition or a restart, one call may combine several changes.
          *
-         * @param value nothing if it is gone
+         * @param value the new value, or {@code null} if the entry was removed
          */
         void onChange(String key, byte @Nullable [] value);
     }
@@ -78,26 +79,29 @@ public final class ReplicatedMap implements AutoCloseable {
     }
 
     /**
-     * Becomes a member; returns when this one has what the others have.
+     * Joins the map, and returns when this member has the same contents as the others.
      *
-     * @param name of the map, up to 100 bytes of UTF-8
-     * @throws ClusterTimeoutException if a member does not say what it has; names it
+     * @param name the name of the map, up to 100 bytes of UTF-8
+     * @throws ClusterTimeoutException if a member does not report its state within 30 s; the message names that member
      */
     public static ReplicatedMap join(Cluster cluster, String name) {
         return new ReplicatedMap(cluster, name, null);
     }
 
-    /** As {@link #join(Cluster, String)}; the listener first hears of the entries that are there. */
+    /**
+     * Joins the map like {@link #join(Cluster, String)}, with a listener. The listener is first called for the existing
+     * entries.
+     */
     public static ReplicatedMap join(Cluster cluster, String name, Listener listener) {
         return new ReplicatedMap(cluster, name, listener);
     }
 
-    /** The value as this member knows it: in a part of the cluster without quorum an old one. */
+    /** Returns the value of a key as this member knows it. In a partition without quorum, the value may be stale. */
     public Optional<byte[]> get(String key) {
         return replica.locked(() -> Optional.ofNullable(machine.get(key)).map(byte[]::clone));
     }
 
-    /** All entries as this member knows them, in the order of the keys; the caller's own. */
+    /** Returns a copy of all entries as this member knows them, sorted by key. The caller owns the copy. */
     public Map<String, byte[]> copy() {
         return replica.locked(() -> {
             Map<String, byte[]> copy = new TreeMap<>();
@@ -108,38 +112,47 @@ public final class ReplicatedMap implements AutoCloseable {
     }
 
     /**
-     * Sets a value; returns when all members have it and show it.
+     * Sets a value, and returns when it is applied and visible on all members.
      *
      * @param key up to {@value #MAX_KEY_BYTES} bytes of UTF-8
      * @param value up to {@value #MAX_VALUE_BYTES} bytes
-     * @throws ClusterTimeoutException if it is not in time, and says why. It may still be on its way: whether it is done is certain when
-     *     {@link #refresh} or another change of this member has returned
+     * @param patience the maximum time to wait
+     * @throws IllegalArgumentException if the key or the value is too long, or the key contains an unpaired surrogate
+     * @throws ClusterTimeoutException if the change does not complete in time; the message says why. The change may
+     *     still be in flight: its outcome is settled once {@link #refresh} or another change by this member has
+     *     returned
      * @throws MapFullException if the map would become larger than {@link #MAX_BYTES}
-     * @throws ClusterException if this has been closed
+     * @throws ClusterException if this map has been closed
      */
     public void put(String key, byte[] value, Duration patience) {
         boolean _ =
                 change(MapMachine.operation(checked(key), MapMachine.Condition.ANY, null, checked(value)), patience);
     }
 
-    /** As {@link #put}, if the key has no value; returns whether it had none. */
+    /** Sets a value like {@link #put}, but only if the key has no value. Returns whether the value was set. */
     public boolean putIfAbsent(String key, byte[] value, Duration patience) {
         return change(MapMachine.operation(checked(key), MapMachine.Condition.ABSENT, null, checked(value)), patience);
     }
 
-    /** As {@link #put}, if the value is the expected one; returns whether it was. Of several who try at once one succeeds. */
+    /**
+     * Sets a value like {@link #put}, but only if the key has the expected value. Returns whether the value was set. If
+     * several members try this concurrently, one of them succeeds.
+     */
     public boolean replace(String key, byte[] expected, byte[] value, Duration patience) {
         return change(
                 MapMachine.operation(checked(key), MapMachine.Condition.EQUAL, checked(expected), checked(value)),
                 patience);
     }
 
-    /** Removes a key, with the waiting and the exceptions of {@link #put}; returns whether it was there. */
+    /** Removes a key, and returns whether it existed. It waits and throws like {@link #put}. */
     public boolean remove(String key, Duration patience) {
         return change(MapMachine.operation(checked(key), MapMachine.Condition.ANY, null, null), patience);
     }
 
-    /** Waits until this member has all that had returned at any member before this call, with the exceptions of {@link #put}. */
+    /**
+     * Waits until this member has every change that had returned on any member before this call. It throws like
+     * {@link #put}.
+     */
     public void refresh(Duration patience) {
         byte _ = replica.ask(new byte[0], patience);
     }
@@ -148,7 +161,7 @@ public final class ReplicatedMap implements AutoCloseable {
         byte answer = replica.askUntilKnown(operation, patience);
         if (answer == MapMachine.FULL) {
             throw new MapFullException(
-                    "the map has " + MAX_BYTES + " bytes at most, and this would be more: remove something first");
+                    "the change would exceed the map's limit of " + MAX_BYTES + " bytes; remove entries first");
         }
         return answer == Machine.DONE;
     }
@@ -156,11 +169,12 @@ public final class ReplicatedMap implements AutoCloseable {
     private static String checked(String key) {
         byte[] bytes = key.getBytes(UTF_8);
         if (bytes.length > MAX_KEY_BYTES) {
-            throw new IllegalArgumentException("a key has " + MAX_KEY_BYTES + " bytes at most, not " + bytes.length);
+            throw new IllegalArgumentException(
+                    "a key may have at most " + MAX_KEY_BYTES + " bytes, not " + bytes.length);
         }
         if (!new String(bytes, UTF_8).equals(key)) {
             throw new IllegalArgumentException(
-                    "a key is text that UTF-8 can carry; this has half a surrogate pair: " + key);
+                    "a key must be encodable as UTF-8, but this one has an unpaired surrogate: " + key);
         }
         return key;
     }
@@ -168,12 +182,12 @@ public final class ReplicatedMap implements AutoCloseable {
     private static byte[] checked(byte[] value) {
         if (value.length > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException(
-                    "a value has " + MAX_VALUE_BYTES + " bytes at most, not " + value.length);
+                    "a value may have at most " + MAX_VALUE_BYTES + " bytes, not " + value.length);
         }
         return value;
     }
 
-    /** Leaves. Nothing can be changed any more; what was known can be read. */
+    /** Leaves the map. No further changes are possible, but the last known contents can still be read. */
     @Override
     public void close() {
         replica.close();

@@ -7,29 +7,34 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.FencingToken;
 
-/** The operations of this process that may not have been done yet, in order. Used under the {@link Replica}'s lock. */
+/**
+ * Holds this process's operations that are not yet confirmed, in order. It is used under the {@link Replica}'s lock.
+ */
 final class Requests {
-    /** What {@link Replica#ask} has on its way at most; the rest of what {@link Sessions} remembers is for operations that nobody waits for. */
+    /**
+     * The maximum number of operations that {@link Replica#ask} has in flight. The remaining results that
+     * {@link Sessions} keeps are for operations that no thread waits for.
+     */
     static final int MAX_ASKED = 64;
 
     private static final byte[] NOTHING = {};
 
-    /** One operation. */
+    /** A submitted operation. */
     static final class Request {
-        /** Final once it is sent. */
+        /** The sequence number, which does not change once the operation is sent. */
         long number;
 
         final boolean isAsked;
         boolean isSent;
-        /** No longer what it was, if nobody waits for it any more. */
+        /** The encoded operation. It is emptied when the caller stops waiting. */
         byte[] operation;
 
         byte answer;
-        /** The state that has it. */
+        /** The version of the state that contains the operation, or {@code null} if it has not been applied. */
         @Nullable
         FencingToken version;
 
-        /** Read by the one who waits. */
+        /** Whether all members have applied the operation. The waiting thread reads this field. */
         volatile boolean isConfirmed;
 
         Request(long number, byte[] operation, boolean isAsked) {
@@ -60,7 +65,7 @@ final class Requests {
         return asked.get() < MAX_ASKED;
     }
 
-    /** Number of the first operation that this process does not know to be applied. */
+    /** Returns the number of the first operation that this process does not know to be applied. */
     long next() {
         for (Request request : all) {
             if (!request.isApplied()) {
@@ -70,17 +75,23 @@ final class Requests {
         return last + 1;
     }
 
-    /** Nobody waits for it any more: it is not sent again, but its number is needed. */
+    /**
+     * Empties an operation that no thread waits for any more. Its content is not sent again, but its number is still
+     * needed.
+     */
     void withdraw(Request request) {
         request.operation = NOTHING;
     }
 
-    /** Forgets one that was never sent, as if it had not been made; {@code false} if it was sent. */
+    /**
+     * Cancels an operation that was never sent, as if it had not been submitted. Returns {@code false} if it has been
+     * sent.
+     */
     boolean takeBack(Request request) {
         if (request.isSent) {
             return false;
         }
-        // they are sent in order, so that those behind it have not been sent either
+        // Operations are sent in order, so the later ones have not been sent either.
         all.remove(request);
         for (Request later : all) {
             if (later.number > request.number) {
@@ -102,9 +113,10 @@ final class Requests {
     }
 
     /**
-     * The members go on from this state: what it has is done, everything else is to be sent again.
+     * Resumes from the state that the members have agreed on. Operations that it contains are marked as applied, and
+     * all others are sent again.
      *
-     * @param done number of the last operation of this process in it
+     * @param done the number of this process's last operation in that state
      */
     void resume(Sessions state, Session self, long done, FencingToken version, Consumer<Request> again) {
         for (Request request : all) {
@@ -120,7 +132,7 @@ final class Requests {
         }
     }
 
-    /** All members have everything up to this version. */
+    /** Completes the operations up to this version, which all members have applied. */
     void confirm(FencingToken version) {
         while (!all.isEmpty()) {
             Request first = all.getFirst();

@@ -3,9 +3,9 @@ package org.quorate.client.replicated;
 import org.quorate.client.Member;
 
 /**
- * One time that the members compare their states.
+ * Identifies a round in which the members compare their states.
  *
- * @param starter who called for it
- * @param number differs from all other rounds of the starter's
+ * @param starter the member that started the round
+ * @param number a number that is unique among the starter's rounds
  */
 record Round(Member starter, long number) {}

@@ -3,8 +3,8 @@ package org.quorate.client.replicated;
 import org.quorate.client.Member;
 
 /**
- * One life of a member: a process that comes back with the same process id is another one.
+ * Identifies one incarnation of a member. A process that rejoins with the same process ID is a different incarnation.
  *
- * @param incarnation differs from one life to the next
+ * @param incarnation a number that differs from one incarnation to the next
  */
 record Session(Member member, long incarnation) {}

@@ -10,14 +10,15 @@ import java.util.Set;
 import org.quorate.client.Member;
 
 /**
- * What has been done for whom: a part of the state, so that an operation that is sent again after a change of members is done once, and its
- * sender learns the answer. Operations of one session are numbered from 1 and done in that order.
+ * Records which operations have been applied for each session. It is part of the replicated state, so that an operation
+ * that is retransmitted after a membership change is applied only once and its sender learns the result. The operations
+ * of a session are numbered from 1 and applied in that order.
  */
 final class Sessions {
-    /** How many answers are kept for each; more operations at once nobody has on their way. */
+    /** The number of results kept for each session. No session has more operations in flight. */
     static final int ANSWERS = 128;
 
-    /** How many sessions are remembered that are gone: those that are cut off may come back. */
+    /** The number of absent sessions that are remembered, because partitioned members may return. */
     static final int MAX_ABSENT = 1000;
 
     private static final class Progress {
@@ -25,10 +26,13 @@ final class Sessions {
         final byte[] answers = new byte[ANSWERS];
     }
 
-    /** The one that was longest in no quorate ring first. */
+    /** All known sessions, starting with the one that has been absent from a quorate ring the longest. */
     private final Map<Session, Progress> all = new LinkedHashMap<>();
 
-    /** Whether this is the session's next operation: not one that was done before, nor one after another that got lost. */
+    /**
+     * Returns whether this is the session's next operation, rather than a duplicate or one that follows a lost
+     * operation.
+     */
     boolean expects(Session session, long number) {
         return last(session) + 1 == number;
     }
@@ -42,7 +46,7 @@ final class Sessions {
         progress.answers[slot(number)] = answer;
     }
 
-    /** Number of the session's last operation that was done; -1 if the session is not known. */
+    /** Returns the number of the session's last applied operation, or -1 if the session is unknown. */
     long last(Session session) {
         Progress progress = all.get(session);
         return progress == null ? -1 : progress.last;
@@ -61,9 +65,9 @@ final class Sessions {
     }
 
     /**
-     * These are present.
+     * Marks these sessions as present.
      *
-     * @param next for each the number that it begins with if it is not known
+     * @param next the first operation number of each session, which is used if the session is unknown
      */
     void present(Map<Session, Long> next) {
         next.forEach((session, number) -> {

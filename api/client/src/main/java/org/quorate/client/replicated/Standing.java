@@ -3,9 +3,9 @@ package org.quorate.client.replicated;
 import org.quorate.base.RingId;
 
 /**
- * What a member's node says of quorum.
+ * The quorum state that a member's node reports.
  *
- * @param ring the ring it speaks of
+ * @param ring the ring to which the state applies
  */
 record Standing(RingId ring, boolean isQuorate) {
     static final Standing UNKNOWN = new Standing(RingId.NONE, false);

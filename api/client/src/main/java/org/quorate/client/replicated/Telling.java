@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls the application's listener by a thread of its own, in order. So the listener may use what it is told about, and one that is slow holds
- * up nobody.
+ * Calls the application's listener in order, on a separate thread. The listener can therefore call back into the object
+ * that notifies it, and a slow listener blocks nothing else.
  */
 final class Telling {
     private static final Logger LOG = LoggerFactory.getLogger(Telling.class);
@@ -45,12 +45,12 @@ final class Telling {
             while (changes.await(() -> hasWaiting || isClosed, Long.MAX_VALUE)) {
                 Runnable next = next();
                 if (next == null) {
-                    return; // closed, and everything told
+                    return; // The dispatcher is closed and its queue is drained.
                 }
                 try {
                     next.run();
                 } catch (RuntimeException e) {
-                    LOG.error("A listener failed; it is told what comes next all the same", e);
+                    LOG.error("A listener threw an exception; it will still receive later events", e);
                 }
             }
         } catch (InterruptedException e) {
@@ -69,7 +69,7 @@ final class Telling {
         }
     }
 
-    /** What waits is told, then nothing more. */
+    /** Stops the thread after the queued calls have run. */
     void close() {
         isClosed = true;
         changes.signal();

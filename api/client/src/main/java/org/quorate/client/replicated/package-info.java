@@ -1,6 +1,6 @@
 /**
- * Ready parts for applications with several members: a map that all have alike, a lock that one has at a time, a leader. They go on rightly
- * when machines are cut off, die and come back, in the part of the cluster that has quorum.
+ * Provides building blocks for distributed applications: a replicated map, a cluster-wide lock and leader election.
+ * They keep working correctly in the quorate partition when machines are partitioned, crash and restart.
  */
 @NullMarked
 package org.quorate.client.replicated;

@@ -15,7 +15,7 @@ public interface Calls<E extends Exception> {
     /** Returns the decoded response. */
     <T> T call(String what, Message request, Decoder<T> decoder) throws E;
 
-    /** Sends a request of which only the success matters. */
+    /** Sends a request and ignores the content of its response. */
     default void call(String what, Message request) throws E {
         call(what, request, (_, _, _) -> true);
     }

@@ -25,14 +25,14 @@ public final class MapRequests<E extends Exception> {
 
     private final Calls<E> calls;
 
-    /** Addresses the configuration map until {@link #select} is called. */
+    /** Creates requests that address the configuration map until {@link #select} is called. */
     public MapRequests(Calls<E> calls) {
         this.calls = calls;
     }
 
     /** Chooses the map of all later requests on this connection. */
     public void select(Which map) throws E {
-        calls.call("choice of a map", new CmapMessages.SetCurrentMap(map == Which.CONFIGURATION ? 0 : 1));
+        calls.call("selecting the map", new CmapMessages.SetCurrentMap(map == Which.CONFIGURATION ? 0 : 1));
     }
 
     /** Returns the value, or {@code null} if there is no such key. */
@@ -47,7 +47,7 @@ public final class MapRequests<E extends Exception> {
                 : value(key, answer.get().type(), answer.get().value());
     }
 
-    /** Returns the value as it is printed, or {@code absent}. */
+    /** Returns the value as text, or {@code absent} if there is no such key. */
     public String text(String key, String absent) throws E {
         CmapValue value = get(key);
         return value == null ? absent : value.text();
@@ -82,7 +82,10 @@ public final class MapRequests<E extends Exception> {
         return keys;
     }
 
-    /** Returns the entries with a prefix. This is no snapshot: a key that is deleted meanwhile is left out. */
+    /**
+     * Returns the entries with a prefix. The result is not a snapshot: a key that is deleted during the call is
+     * omitted.
+     */
     public SortedMap<String, CmapValue> entries(String prefix) throws E {
         SortedMap<String, CmapValue> entries = new TreeMap<>();
         for (String key : keys(prefix)) {
@@ -110,7 +113,7 @@ public final class MapRequests<E extends Exception> {
         return track(key, prefix, 0, events);
     }
 
-    /** Subscribes in the same way. The node repeats {@code instance} in each event of this subscription. */
+    /** Subscribes like the other overload. The node repeats {@code instance} in each event of this subscription. */
     public long track(String key, boolean prefix, long instance, Cmap.Event... events) throws E {
         int bits = prefix ? CmapMessages.TrackAdd.PREFIX : 0;
         for (Cmap.Event event : events) {
@@ -124,7 +127,7 @@ public final class MapRequests<E extends Exception> {
     }
 
     public void untrack(String key, long handle) throws E {
-        calls.call("end of tracking " + key, new CmapMessages.HandleRequest(CmapMessages.TRACK_DELETE, handle));
+        calls.call("untracking " + key, new CmapMessages.HandleRequest(CmapMessages.TRACK_DELETE, handle));
     }
 
     /** Decodes the values of an event and hands them to a tracker. */
@@ -158,7 +161,7 @@ public final class MapRequests<E extends Exception> {
         } catch (IllegalArgumentException senseless) {
             throw calls.failure(
                     StatusCode.MESSAGE_ERROR,
-                    "the value of " + key + " makes no sense: " + senseless.getMessage(),
+                    "the value of " + key + " is malformed: " + senseless.getMessage(),
                     senseless);
         }
     }
@@ -166,7 +169,7 @@ public final class MapRequests<E extends Exception> {
     private String checked(String key) throws E {
         if (key.getBytes(StandardCharsets.UTF_8).length > ClusterMap.MAX_KEY_BYTES) {
             throw calls.failure(
-                    StatusCode.NAME_TOO_LONG, "a key has up to " + ClusterMap.MAX_KEY_BYTES + " bytes", null);
+                    StatusCode.NAME_TOO_LONG, "a key may have at most " + ClusterMap.MAX_KEY_BYTES + " bytes", null);
         }
         return key;
     }

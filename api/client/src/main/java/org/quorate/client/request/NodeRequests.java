@@ -15,17 +15,17 @@ public record NodeRequests<E extends Exception>(Calls<E> calls) {
 
     public int localId() throws E {
         return calls.call(
-                        "id of the local node",
+                        "reading the local node ID",
                         new PlainRequest(CfgMessages.LOCAL_GET),
                         CfgMessages.LocalGetResponse::decode)
                 .nodeId();
     }
 
-    /** Returns a node's numeric addresses in the order of the links; none for an unknown node. */
+    /** Returns a node's numeric addresses in link order, or an empty list for an unknown node. */
     public List<String> addresses(int nodeId) throws E {
         Optional<CfgMessages.NodeAddressesResponse> answer = calls.callUnless(
                 StatusCode.NOT_EXIST,
-                "addresses of node " + Integer.toUnsignedString(nodeId),
+                "reading the addresses of node " + Integer.toUnsignedString(nodeId),
                 new CfgMessages.NumberRequest(CfgMessages.GET_NODE_ADDRESSES, nodeId),
                 CfgMessages.NodeAddressesResponse::decode);
         return answer.isEmpty()
@@ -38,27 +38,27 @@ public record NodeRequests<E extends Exception>(Calls<E> calls) {
     /** Returns the state of the links to a node. */
     public NodeStatusResponse status(int nodeId) throws E {
         return calls.call(
-                "links to node " + Integer.toUnsignedString(nodeId),
+                "reading the state of the links to node " + Integer.toUnsignedString(nodeId),
                 new CfgMessages.NodeStatusGet(nodeId, NodeStatusResponse.VERSION_1),
                 NodeStatusResponse::decode);
     }
 
     public void reload() throws E {
-        calls.call("reload of the configuration", new PlainRequest(CfgMessages.RELOAD));
+        calls.call("reloading the configuration", new PlainRequest(CfgMessages.RELOAD));
     }
 
     public void reopenLogs() throws E {
-        calls.call("reopening of the log files", new PlainRequest(CfgMessages.REOPEN_LOG_FILES));
+        calls.call("reopening the log files", new PlainRequest(CfgMessages.REOPEN_LOG_FILES));
     }
 
     public void kill(int nodeId, String reason) throws E {
-        calls.call("ending node " + Integer.toUnsignedString(nodeId), new CfgMessages.KillNode(nodeId, reason));
+        calls.call("killing node " + Integer.toUnsignedString(nodeId), new CfgMessages.KillNode(nodeId, reason));
     }
 
     /** Stops the local node. Without {@code force} it refuses with {@link StatusCode#BUSY} if a client objects. */
     public void shutDown(boolean force) throws E {
         calls.callOnce(
-                "shutdown of the local node",
+                "shutting down the local node",
                 new CfgMessages.NumberRequest(CfgMessages.TRY_SHUTDOWN, force ? SHUTDOWN_REGARDLESS : SHUTDOWN_ASKING));
     }
 }

@@ -16,7 +16,7 @@ public record QuorumRequests<E extends Exception>(Calls<E> calls) {
     /** Subscribes this connection to events. */
     public void track(int flags) throws E {
         calls.call(
-                "choice of the quorum model", new QuorumMessages.NumberRequest(QuorumMessages.MODEL_GET_TYPE, MODEL));
-        calls.call("tracking of quorum", new QuorumMessages.NumberRequest(QuorumMessages.TRACK_START, flags));
+                "selecting the quorum model", new QuorumMessages.NumberRequest(QuorumMessages.MODEL_GET_TYPE, MODEL));
+        calls.call("tracking quorum", new QuorumMessages.NumberRequest(QuorumMessages.TRACK_START, flags));
     }
 }

@@ -4,10 +4,12 @@ import org.quorate.ipc.message.VotequorumMessages;
 
 /** The requests of the service votequorum (spec 40 §13). Node IDs are unsigned. */
 public record VoteRequests<E extends Exception>(Calls<E> calls) {
-    /** Returns the votes of a node; of the local node for ID 0. */
+    /** Returns the votes of a node. ID 0 stands for the local node. */
     public VotequorumMessages.InfoResponse info(int nodeId) throws E {
         return calls.call(
-                nodeId == 0 ? "votes of the local node" : "votes of node " + Integer.toUnsignedString(nodeId),
+                nodeId == 0
+                        ? "reading the votes of the local node"
+                        : "reading the votes of node " + Integer.toUnsignedString(nodeId),
                 new VotequorumMessages.NumberRequest(VotequorumMessages.GET_INFO, nodeId),
                 VotequorumMessages.InfoResponse::decode);
     }

@@ -1,4 +1,4 @@
-/** The requests of the services (spec 40), written once for reconnecting sessions and for the one-shot mode. */
+/** Implements the requests of the services (spec 40), shared by reconnecting sessions and the one-shot mode. */
 @NullMarked
 package org.quorate.client.request;
 

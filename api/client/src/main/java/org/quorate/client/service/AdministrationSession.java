@@ -13,7 +13,7 @@ import org.quorate.client.connection.Service;
 import org.quorate.client.request.NodeRequests;
 import org.quorate.ipc.message.NodeStatusResponse;
 
-/** What an operator does (spec 40 §14). */
+/** Implements {@link Administration} with the cfg service (spec 40 §14). */
 final class AdministrationSession implements Administration, AutoCloseable {
     private final ServiceSession session;
     private final NodeRequests<ClusterException> requests;

@@ -25,7 +25,7 @@ import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Scheduling;
 import org.quorate.client.request.MapRequests;
 
-/** A cluster by the services of one of its nodes; each is connected to when first asked for. */
+/** Implements {@link Cluster} with the services of one node. The connection to each service is opened on first use. */
 public final class ConnectedCluster implements Cluster {
     private final Endpoint endpoint;
     private final ConnectOptions options;
@@ -81,12 +81,12 @@ public final class ConnectedCluster implements Cluster {
         return localNode;
     }
 
-    /** This process as the members of its groups see it. */
+    /** Returns the identity of this process as the members of its groups see it. */
     public Member self() {
         return new Member(localNode, options.pid());
     }
 
-    /** What this connection's sessions wait by. */
+    /** Returns the clock and the threads that this connection's sessions use. */
     public Scheduling scheduling() {
         return endpoint.scheduling();
     }
@@ -116,9 +116,10 @@ public final class ConnectedCluster implements Cluster {
     }
 
     /**
-     * As {@link #watchQuorum}, for this module's own use: the follower is called by the thread that reads quorum events, whatever the
-     * application's listeners do, and gets an empty value while there is no connection. It also gets one before a quorate ring if other
-     * nodes may have had quorum without this one since the ring before. It must neither block nor throw.
+     * Works like {@link #watchQuorum}, for this module's internal use. The follower is called on the thread that reads
+     * quorum events, independently of the application's listeners, and it receives an empty value while there is no
+     * connection. It also receives an empty value before a quorate ring if other nodes may have had quorum without this
+     * node since the previous ring. The follower must neither block nor throw.
      */
     public Subscription followQuorum(Consumer<Optional<Quorum>> follower) {
         return quorumSession().follow(follower);
@@ -188,12 +189,12 @@ public final class ConnectedCluster implements Cluster {
     @Override
     public void close() {
         locked(() -> closed = true);
-        // a listener that runs now may ask for something of this class; it is not waited for under the lock
+        // A running listener may call a method of this class, so the lock is not held while waiting for it.
         for (AutoCloseable service = next(); service != null; service = next()) {
             try {
                 service.close();
             } catch (Exception e) {
-                throw new ClusterException("closing: " + e.getMessage(), e);
+                throw new ClusterException("cannot close the connection: " + e.getMessage(), e);
             }
         }
     }

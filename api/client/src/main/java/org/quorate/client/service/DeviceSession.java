@@ -21,10 +21,11 @@ public final class DeviceSession {
     private final String name;
 
     /**
-     * Connects and registers.
+     * Connects and registers the device.
      *
-     * @param events is given those of {@link VotequorumMessages}, the present ring and quorum first, by a thread of the session
-     * @param end is told when the connection is lost
+     * @param events receives the events of {@link VotequorumMessages} on the session's thread, starting with the
+     *     current ring and quorum state
+     * @param end called when the connection is lost
      */
     public DeviceSession(
             Endpoint endpoint,
@@ -54,7 +55,7 @@ public final class DeviceSession {
                                     default -> null;
                                 };
                                 if (event == null) {
-                                    throw new ClusterException("event " + id + " of votequorum makes no sense");
+                                    throw new ClusterException("votequorum event " + id + " is unknown or malformed");
                                 }
                                 events.accept(event);
                             }
@@ -72,7 +73,10 @@ public final class DeviceSession {
         session.call("Can't start tracking votequorum changes", new VotequorumMessages.TrackStart(0, TRACK_CHANGES));
     }
 
-    /** A node that has another ring by now ignores it. */
+    /**
+     * Reports whether the device casts its vote in the given ring. The node ignores the report if its ring has changed
+     * in the meantime.
+     */
     public void poll(boolean castsVote, RingId ring) {
         Optional<Boolean> _ = session.callUnless(
                 StatusCode.MESSAGE_ERROR,
@@ -81,7 +85,7 @@ public final class DeviceSession {
                 (_, _, _) -> true);
     }
 
-    /** Takes the vote back, and disconnects. */
+    /** Withdraws the vote and disconnects. */
     public void unregister() {
         try (session) {
             new VoteRequests<>(session).unregisterDevice(name);

@@ -7,7 +7,7 @@ import org.quorate.client.connection.Endpoint;
 import org.quorate.client.connection.Service;
 import org.quorate.ipc.message.CpgMessages;
 
-/** Tells who is in a group, without being in one. */
+/** Queries the members of a group without joining it. */
 final class GroupDirectory implements AutoCloseable {
     private final ServiceSession session;
 
@@ -23,7 +23,7 @@ final class GroupDirectory implements AutoCloseable {
     List<Member> members(byte[] group) {
         return session
                 .call(
-                        "members of a group",
+                        "listing the members of a group",
                         new CpgMessages.MembershipGet(group),
                         CpgMessages.MembershipResponse::decode)
                 .members()

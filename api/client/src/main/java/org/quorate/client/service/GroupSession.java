@@ -26,16 +26,21 @@ import org.quorate.client.connection.Service;
 import org.quorate.ipc.message.CpgData;
 import org.quorate.ipc.message.CpgMessages;
 
-/** A membership in one group (spec 40 §15). */
+/** Implements the membership in one CPG group (spec 40 §15). */
 final class GroupSession implements Group, ServiceListener {
-    /** With the join: tell the ring as well. */
+    /** The join flag that requests an initial ring event. */
     private static final int INITIAL_RING = 1;
-    /** Ordered for all, whatever a message asks for. */
+    /** The guarantee for agreed order, which every message gets regardless of what it requests. */
     private static final int AGREED = 2;
-    /** Of a message's buffer, what its head and the node's may take: what is longer is sent in parts. */
+    /**
+     * The bytes of the message buffer that are reserved for the client's and the node's headers. A message that does
+     * not fit into the rest is fragmented.
+     */
     private static final int HEAD_BYTES = 1024;
 
-    /** The leave is ordered like a message; without a token nothing is. */
+    /**
+     * The time to wait for the leave event. A leave is ordered like a message, and nothing is ordered without a token.
+     */
     private static final long LEAVE_NANOS = 5_000_000_000L;
 
     private final String name;
@@ -45,16 +50,22 @@ final class GroupSession implements Group, ServiceListener {
     private final GroupListener listener;
     private final ServiceSession session;
 
-    /** The application's heap says how long a message may be; a quarter is left for being told that it was too long. */
+    /**
+     * Reassembles fragmented messages. The application's heap limits their size; a quarter of it is left free for
+     * reporting a message that is too large.
+     */
     private final FragmentAssembly fragments = new FragmentAssembly(
             new FragmentAssembly.Budget(Runtime.getRuntime().maxMemory() / 4 * 3));
 
     private final Scheduling.Gate changes;
     private volatile boolean joined;
-    /** What comes before this process's leave comes to the listener before {@link #close} returns. */
+    /**
+     * Whether the membership has ended. {@link #close} waits for this, so that the listener receives all events that
+     * precede the leave.
+     */
     private volatile boolean gone;
 
-    /** Parts of one message are not mixed with another's. */
+    /** Prevents the fragments of different messages from being interleaved. */
     private final Lock sendingParts;
 
     private volatile List<Member> members = List.of();
@@ -64,7 +75,7 @@ final class GroupSession implements Group, ServiceListener {
         this.name = name;
         this.nameBytes = name.getBytes(StandardCharsets.UTF_8);
         if (nameBytes.length == 0 || nameBytes.length > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException("a group's name has 1 to " + MAX_NAME_BYTES + " bytes, not "
+            throw new IllegalArgumentException("a group name must have 1 to " + MAX_NAME_BYTES + " bytes, not "
                     + nameBytes.length + ": '" + name + "'");
         }
         this.localNode = localNode;
@@ -75,7 +86,7 @@ final class GroupSession implements Group, ServiceListener {
         this.session = new ServiceSession(endpoint, Service.CPG, options, this);
     }
 
-    /** Returns when this process is a member. */
+    /** Joins the group, and returns when this process is a member. */
     GroupSession open() {
         boolean done = false;
         try {
@@ -83,10 +94,10 @@ final class GroupSession implements Group, ServiceListener {
             if (!changes.await(
                     () -> joined || session.isClosed(), options.callTimeout().toNanos())) {
                 throw new ClusterTimeoutException("joining group '" + name + "': not a member after "
-                        + options.callTimeout().toMillis() + " ms; the ring may be forming anew");
+                        + options.callTimeout().toMillis() + " ms; a new ring may be forming");
             }
             if (!joined) {
-                int _ = session.bufferBytes(); // says why
+                int _ = session.bufferBytes(); // This throws the reason why the session was closed.
             }
             done = true;
             return this;
@@ -105,7 +116,7 @@ final class GroupSession implements Group, ServiceListener {
         session.call("joining group '" + name + "'", new CpgMessages.Join(nameBytes, options.pid(), INITIAL_RING));
     }
 
-    // ---- what comes
+    // ---- Events
 
     @Override
     public void event(int id, byte[] buffer, int length) {
@@ -117,7 +128,7 @@ final class GroupSession implements Group, ServiceListener {
             case CpgMessages.TOTEM_CONFIGURATION ->
                 onRing(whole(CpgMessages.TotemConfiguration.decode(buffer, 0, length), length));
             default -> {
-                // of a newer node
+                // A newer node may send unknown events.
             }
         }
     }
@@ -159,7 +170,7 @@ final class GroupSession implements Group, ServiceListener {
         } catch (FragmentAssembly.FullException full) {
             throw new ClusterException(
                     "group '" + name + "': " + full.getMessage() + ", the last from " + sender
-                            + "; give Java a larger heap",
+                            + "; increase the JVM's heap size",
                     full);
         }
     }
@@ -213,7 +224,7 @@ final class GroupSession implements Group, ServiceListener {
     }
 
     private static ClusterException nonsense(int length) {
-        return new ClusterException("the node sent a group event of " + length + " bytes that makes no sense");
+        return new ClusterException("the node sent a malformed group event of " + length + " bytes");
     }
 
     @Override
@@ -229,7 +240,7 @@ final class GroupSession implements Group, ServiceListener {
         changes.signal();
     }
 
-    // ---- what is asked
+    // ---- Requests
 
     @Override
     public String name() {
@@ -278,7 +289,7 @@ final class GroupSession implements Group, ServiceListener {
                         : end == content.length ? CpgData.PartialMulticast.LAST : FragmentAssembly.CONTINUED;
                 byte[] part = CpgData.PartialMulticast.encode(
                         AGREED, content.length, type, Arrays.copyOfRange(content, at, end));
-                session.call("sending a part to group '" + name + "'", () -> part);
+                session.call("sending a fragment to group '" + name + "'", () -> part);
                 if (end == content.length) {
                     return;
                 }
@@ -306,7 +317,7 @@ final class GroupSession implements Group, ServiceListener {
                 throw e;
             }
         } catch (ClusterUnavailableException lost) {
-            // with the connection the membership ended
+            // The membership ended with the connection.
         } catch (ClusterException e) {
             if (!session.isClosed()) {
                 throw e;

@@ -24,7 +24,7 @@ import org.quorate.ipc.message.CmapMessages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One of the node's maps (spec 40 §11). */
+/** Implements {@link ClusterMap} with the cmap service (spec 40 §11). */
 final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MapSession.class);
 
@@ -61,7 +61,7 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
         }
         CmapMessages.Notify event = CmapMessages.Notify.decode(buffer, 0, length);
         if (event == null) {
-            throw new ClusterException("the node sent a map event of " + length + " bytes that makes no sense");
+            throw new ClusterException("the node sent a malformed cmap event of " + length + " bytes");
         }
         Tracker tracker = trackers.get(event.instance());
         if (tracker != null) {
@@ -74,10 +74,10 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
 
     @Override
     public void lost(ClusterException cause) {
-        // told when there is a connection again
+        // The listeners are notified after the reconnect.
     }
 
-    // ---- keys
+    // ---- Keys
 
     @Override
     public Optional<CmapValue> get(String key) {
@@ -125,7 +125,7 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
 
     private static void checkKey(String key) {
         if (key.isEmpty()) {
-            throw new IllegalArgumentException("a key is not empty");
+            throw new IllegalArgumentException("a key must not be empty");
         }
         checkLength(key);
     }
@@ -134,11 +134,11 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
         int bytes = key.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_KEY_BYTES) {
             throw new IllegalArgumentException(
-                    "a key has up to " + MAX_KEY_BYTES + " bytes, not " + bytes + ": " + key);
+                    "a key may have at most " + MAX_KEY_BYTES + " bytes, not " + bytes + ": " + key);
         }
     }
 
-    // ---- tracking
+    // ---- Tracking
 
     @Override
     public Subscription track(String key, MapListener listener) {
@@ -179,7 +179,7 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
         try {
             requests.untrack(tracker.key, tracker.handle);
         } catch (ClusterUnavailableException gone) {
-            // with the connection the tracking ended
+            // The tracking ended with the connection.
         } catch (ClusterException e) {
             if (!session.isClosed()) {
                 throw e;
@@ -204,12 +204,16 @@ final class MapSession implements ClusterMap, ServiceListener, AutoCloseable {
             this.listener = listener;
         }
 
-        /** The map is others' as well: a call that fails ends neither its connection nor the tracking. */
+        /**
+         * Calls the listener. Other callers share the map, so a failing listener ends neither the connection nor the
+         * tracking.
+         */
         void tell(Consumer<MapListener> call) {
             try {
                 call.accept(listener);
             } catch (RuntimeException e) {
-                LOG.error("A listener of {} failed; it is called again at the next change", key, e);
+                LOG.error(
+                        "A listener for key {} threw an exception; it will be called again at the next change", key, e);
             }
         }
     }

@@ -18,22 +18,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether other nodes can have had quorum without this one between two of its quorate rings. A node that was paused and evicted can
- * merge straight back, and then never reports a loss of quorum.
+ * Decides whether other nodes can have had quorum without this node between two of its quorate rings. A node that was
+ * paused and evicted can merge straight back, and then never reports a loss of quorum.
  *
- * <p>A node has <em>stayed</em> if it was in every ring of this node in between. A ring without this node contains none that stayed. So
- * if those have a majority of the votes, no such ring was quorate. If all nodes of the new ring have stayed, no such ring shares a node with it,
- * and two majorities would.
+ * <p>A node has <em>stayed</em> if it was in every ring of this node in between. A ring without this node contains no
+ * node that stayed. So if the nodes that stayed have a majority of the votes, no such ring was quorate. If all nodes of
+ * the new ring have stayed, no such ring shares a node with it, whereas two majorities always do.
  *
- * <p>Who stayed is read from {@code runtime.members}, which counts every ring (spec 30 §1.6). The lists of joined and left nodes in events
- * omit a merge whose synchronization was interrupted (spec 30 §2.2).
+ * <p>The nodes that stayed are read from {@code runtime.members}, which counts every ring (spec 30 §1.6). The lists of
+ * joined and left nodes in events omit a merge whose synchronization was interrupted (spec 30 §2.2).
  *
- * <p>One thread at a time may call, but any thread may {@link #disconnect}.
+ * <p>Only one thread at a time may use this class, except that any thread may call {@link #disconnect}.
  */
 final class QuorumContinuity {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumContinuity.class);
 
-    /** Short, because the next quorum event is not read meanwhile. */
+    /** The call timeout, which is short because the next quorum event is not read during a call. */
     private static final Duration CALL_TIMEOUT = Duration.ofMillis(100);
 
     private static final Optional<CmapValue> JOINED = Optional.of(CmapValue.string("joined"));
@@ -43,7 +43,7 @@ final class QuorumContinuity {
     private volatile @Nullable MapSession map;
     private volatile @Nullable VotesSession votes;
 
-    /** The last quorate ring; null after a loss of quorum. */
+    /** The last quorate ring, or {@code null} after a loss of quorum. */
     private @Nullable RingId ring;
 
     private Map<Integer, CmapValue> joinCounts = Map.of();
@@ -68,12 +68,15 @@ final class QuorumContinuity {
         }
     }
 
-    /** Quorum is lost or unknown. */
+    /** Records that quorum is lost or unknown. */
     void interrupt() {
         ring = null;
     }
 
-    /** Returns whether quorum has certainly been this node's up to this quorate ring. If not, the caller must {@link #restartAt} it. */
+    /**
+     * Returns whether this node has certainly kept quorum up to this quorate ring. If not, the caller must call
+     * {@link #restartAt} with it.
+     */
     boolean extendsTo(Quorum now) {
         if (ring == null) {
             return false;
@@ -97,7 +100,10 @@ final class QuorumContinuity {
         }
     }
 
-    /** Omits nodes that have left again, because the map may be some rings ahead of the event. */
+    /**
+     * Reads how often each node has joined. It omits nodes that have left again, because the map may be several rings
+     * ahead of the event.
+     */
     private Map<Integer, CmapValue> readJoinCounts(List<Integer> nodes) {
         MapSession session = connected(map);
         Map<Integer, CmapValue> counts = new HashMap<>();
@@ -111,7 +117,10 @@ final class QuorumContinuity {
         return counts;
     }
 
-    /** A QDevice's votes are among the expected ones and never counted as staying, because it may have voted for the other side. */
+    /**
+     * Returns whether the nodes have a majority of the expected votes. A QDevice's votes are among the expected ones
+     * but never count as having stayed, because it may have voted for the other partition.
+     */
     private boolean hasMajority(List<Integer> nodes) {
         VotesSession session = connected(votes);
         long sum = 0;

@@ -21,17 +21,22 @@ import org.slf4j.LoggerFactory;
 final class QuorumListeners {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumListeners.class);
 
-    /** Beyond this many waiting events the oldest is dropped. Each event is a complete state, so the last one is enough. */
+    /**
+     * The maximum number of queued events, beyond which the oldest is dropped. Each event is a complete state, so the
+     * last one is enough.
+     */
     private static final int MAX_WAITING = 1024;
 
     private record Event(long number, Quorum quorum) {}
 
     /**
+     * A registered listener.
+     *
      * @param after the number of the last event before the listener was added
      * @param first the state that it was called with then, which may not have been published yet
      */
     private record Listener(long after, @Nullable Quorum first, Consumer<Quorum> consumer) {
-        @SuppressWarnings("ReferenceEquality") // Another object is another event, even if it says the same.
+        @SuppressWarnings("ReferenceEquality") // A different object is a different event, even if it is equal.
         boolean isNews(Event event) {
             return after < event.number && event.quorum != first;
         }
@@ -42,10 +47,10 @@ final class QuorumListeners {
     private final Scheduling.Task task;
     private final Scheduling.Gate changes;
 
-    /** Held while a listener runs. */
+    /** The lock that is held while a listener runs. */
     private final Lock calling;
 
-    /** Guards the three fields below; never held while a listener runs. */
+    /** Guards the three fields below. It is never held while a listener runs. */
     private final Lock state;
 
     private final Deque<Event> waiting = new ArrayDeque<>();
@@ -55,7 +60,11 @@ final class QuorumListeners {
     private volatile boolean hasWaiting;
     private volatile boolean isClosed;
 
-    /** @param latest gives the state that was published last or is about to be, or {@code null} if none is known */
+    /**
+     * Creates the dispatcher.
+     *
+     * @param latest supplies the state that was published last or is about to be, or {@code null} if none is known
+     */
     QuorumListeners(Scheduling scheduling, Supplier<@Nullable Quorum> latest) {
         this.latest = latest;
         task = scheduling.newTask("quorate-quorum-listener", this::run);
@@ -64,7 +73,7 @@ final class QuorumListeners {
         state = scheduling.newLock();
     }
 
-    /** Does not wait for the listeners. */
+    /** Queues an event without waiting for the listeners. */
     void publish(Quorum now) {
         state.lock();
         try {
@@ -81,7 +90,10 @@ final class QuorumListeners {
         changes.signal();
     }
 
-    /** Calls the listener with the latest state, if there is one, on the caller's thread; the caller gets what it throws then. */
+    /**
+     * Adds a listener and calls it with the latest state, if there is one, on the caller's thread. An exception from
+     * that call propagates to the caller.
+     */
     Subscription add(Consumer<Quorum> consumer) {
         calling.lock();
         try {
@@ -143,16 +155,17 @@ final class QuorumListeners {
         }
     }
 
-    /** A call that fails does not cost any listener its next call. */
+    /** Calls one listener. An exception is logged and does not prevent later calls to any listener. */
     private static void call(Listener listener, Quorum now) {
         try {
             listener.consumer.accept(now);
         } catch (RuntimeException | Error e) {
-            LOG.error("A listener of quorum failed with {}; it is called again at the next change", now, e);
+            LOG.error(
+                    "A quorum listener threw an exception for {}; it will be called again at the next change", now, e);
         }
     }
 
-    /** Returns when no listener runs any more, unless a listener calls it. */
+    /** Stops the thread and waits until no listener is running, unless a listener calls this method. */
     void close() {
         boolean hasThread;
         state.lock();

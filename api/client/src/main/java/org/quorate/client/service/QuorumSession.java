@@ -22,23 +22,23 @@ import org.quorate.client.connection.Service;
 import org.quorate.client.request.QuorumRequests;
 import org.quorate.ipc.message.QuorumMessages;
 
-/** Follows quorum (spec 40 §12, model 1). */
+/** Tracks the quorum state with the quorum service (spec 40 §12, model 1). */
 final class QuorumSession implements ServiceListener, AutoCloseable {
 
     private final ServiceSession session;
     private final QuorumListeners listeners;
     private final List<Consumer<Optional<Quorum>>> followers = new CopyOnWriteArrayList<>();
-    /** Held while followers are called: each is called in order. */
+    /** The lock that is held while followers are called, so that each receives the states in order. */
     private final Lock delivery;
 
-    /** Used under {@link #delivery}, and only while there are followers. */
+    /** Detects missed losses of quorum. It is used under {@link #delivery}, and only while there are followers. */
     private final QuorumContinuity continuity;
 
     private final Scheduling scheduling;
     private final Scheduling.Gate told;
     private volatile Known known = new Known(null, null);
 
-    /** What is known of quorum: nothing at first, nothing either while the connection is lost. */
+    /** The known quorum state. The state is {@code null} initially and while the connection is lost. */
     private record Known(@Nullable Quorum quorum, @Nullable ClusterException lost) {
         @Override
         public String toString() {
@@ -70,11 +70,11 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
     @Override
     public void event(int id, byte[] buffer, int length) {
         if (id != QuorumMessages.QUORUM_V1) {
-            return; // the list of nodes says nothing that the other event does not
+            return; // The node list event adds nothing to the quorum event.
         }
         QuorumMessages.QuorumV1 event = QuorumMessages.QuorumV1.decode(buffer, 0, length);
         if (event == null) {
-            throw new ClusterException("the node sent a quorum event of " + length + " bytes that makes no sense");
+            throw new ClusterException("the node sent a malformed quorum event of " + length + " bytes");
         }
         Quorum now = new Quorum(
                 event.quorate(),
@@ -114,7 +114,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
         put(new Known(null, cause));
     }
 
-    /** The latest, or of a session that has just begun the first. */
+    /** Returns the latest state. In a session that has just started, it waits for the first one. */
     Quorum latest(Duration patience) {
         return await(patience, false);
     }
@@ -123,10 +123,10 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
         return await(patience, true);
     }
 
-    @SuppressWarnings("ReferenceEquality") // another object is later knowledge, whatever it says
+    @SuppressWarnings("ReferenceEquality") // A different object is a later state, even if it is equal.
     private Quorum await(Duration patience, boolean quorate) {
-        long end = scheduling.nanoTime()
-                + TimeUnit.NANOSECONDS.convert(patience); // saturated; an overflow undoes itself below
+        // The conversion saturates, and the subtraction below cancels an overflow of the sum.
+        long end = scheduling.nanoTime() + TimeUnit.NANOSECONDS.convert(patience);
         try {
             while (true) {
                 Known now = known;
@@ -150,7 +150,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
         return listeners.add(listener);
     }
 
-    /** As {@link ConnectedCluster#followQuorum}. */
+    /** Implements {@link ConnectedCluster#followQuorum}. */
     Subscription follow(Consumer<Optional<Quorum>> follower) {
         delivery.lock();
         try {
@@ -171,7 +171,8 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
 
     @Override
     public void close() {
-        // The reading thread may wait in a call of the continuity check, and may connect that again before it ends.
+        // The reader thread may be blocked in a call of the continuity check, and may reconnect the check before it
+        // exits.
         continuity.disconnect();
         session.close();
         continuity.disconnect();

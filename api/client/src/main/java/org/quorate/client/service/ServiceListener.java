@@ -2,9 +2,12 @@ package org.quorate.client.service;
 
 import org.quorate.client.ClusterException;
 
-/** Is told what comes from a service. All calls come from the session's thread, but the first {@link #connected}. */
+/**
+ * Receives the events of a service. All calls come from the session's thread, except for the first call of
+ * {@link #connected}.
+ */
 interface ServiceListener {
-    /** For a service that is only asked; that its connection is lost the next call tells. */
+    /** The listener for a service that is only queried. The next call reports a lost connection. */
     ServiceListener NONE = new ServiceListener() {
         @Override
         public void connected() {}
@@ -16,15 +19,18 @@ interface ServiceListener {
         public void lost(ClusterException cause) {}
     };
 
-    /** A connection is there: the place to subscribe. What it throws ends the attempt, and the next one begins. */
+    /**
+     * Signals a new connection, on which the listener should subscribe. If it throws, the connection attempt fails and
+     * the next one begins.
+     */
     void connected();
 
-    /** An event. The buffer is the session's. */
+    /** Receives an event. The buffer belongs to the session. */
     void event(int id, byte[] buffer, int length);
 
-    /** No further event is known to be waiting. */
+    /** Signals that no further event is known to be waiting. */
     default void caughtUp() {}
 
-    /** The connection is gone. */
+    /** Signals that the connection is lost. */
     void lost(ClusterException cause);
 }

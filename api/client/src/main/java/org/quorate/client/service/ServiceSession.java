@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection to one service that is made again when it is lost. A thread of its own reads events; calls come from any thread, one
- * at a time.
+ * A connection to one service that reconnects when it is lost. A dedicated thread reads the events. Calls may come from
+ * any thread and are serialized.
  */
 final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceSession.class);
 
-    /** Pauses while a node says "try again" or holds back senders. */
+    /** The initial backoff while the node answers "try again" or flow control blocks senders. */
     private static final long FIRST_PAUSE_NANOS = 50_000;
 
     private static final long LONGEST_PAUSE_NANOS = 5_000_000;
@@ -51,16 +51,18 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
 
     private volatile @Nullable ServiceConnection connection;
     private volatile boolean closed;
-    /** Why there is no connection. */
+    /** The reason why there is no connection. */
     private volatile @Nullable ClusterException cause;
-    /** What ended the session, if it was not its owner: an event that could not be handled. */
+    /** The error that ended the session because an event could not be handled, or {@code null} if there was none. */
     private volatile @Nullable ClusterException failure;
 
-    /** For callers on virtual threads, whose carriers a native call would occupy. */
+    /** Runs the calls of virtual threads, whose carrier threads a native call would pin. */
     private @Nullable ExecutorService carrier;
 
     /**
-     * @param listener whose {@code connected} is called by {@link #open}
+     * Creates a session without connecting.
+     *
+     * @param listener the listener, whose {@code connected} method is called by {@link #open}
      */
     ServiceSession(Endpoint endpoint, Service service, ConnectOptions options, ServiceListener listener) {
         this.endpoint = endpoint;
@@ -109,11 +111,11 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         }
     }
 
-    // ---- events
+    // ---- Events
 
     private void read() {
         byte[] buffer = new byte[0];
-        // not "until closed": a connection made while this was being closed has to be given back
+        // The loop does not test "closed", because a connection that was made during close() must still be released.
         while (true) {
             ServiceConnection current = connection;
             if (current == null) {
@@ -135,7 +137,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         }
     }
 
-    /** Reads until the connection is lost and tells why. */
+    /** Reads events until the connection is lost, and returns the reason. */
     private ClusterException readFrom(ServiceConnection current, byte[] buffer) {
         while (!closed) {
             int length = current.nextEvent(buffer);
@@ -144,7 +146,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
             }
             if (length < 0) {
                 return new ClusterUnavailableException(
-                        "the connection to '" + service + "' of the node is lost: " + Errno.text(-length));
+                        "the connection to the node's service '" + service + "' is lost: " + Errno.text(-length));
             }
             if (length < MessageHeader.RESPONSE_BYTES) {
                 return new ClusterException("the node sent an event of " + length + " bytes, which is too short");
@@ -161,12 +163,16 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         return new ClusterUnavailableException("closed");
     }
 
-    /** An event must not be passed over: the session is over, and its calls say why. */
+    /**
+     * Ends the session after an event could not be handled, because no event may be skipped. Later calls throw with
+     * this reason.
+     */
     private ClusterException failed(Throwable thrown) {
-        LOG.error("The connection to '{}' ends, as an event of it was not handled", service, thrown);
+        LOG.error("Closing the connection to service '{}' because an event could not be handled", service, thrown);
         ClusterException why = thrown instanceof ClusterException known
                 ? known
-                : new ClusterException("an event of '" + service + "' was not handled: " + thrown, thrown);
+                : new ClusterException(
+                        "an event from service '" + service + "' could not be handled: " + thrown, thrown);
         if (failure == null) {
             failure = why;
         }
@@ -174,7 +180,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         return why;
     }
 
-    /** Tells that the connection is lost; {@code false} if that was too much for the listener. */
+    /** Notifies the listener that the connection is lost. Returns {@code false} if the listener threw. */
     private boolean tell(ClusterException end) {
         try {
             listener.lost(end);
@@ -208,22 +214,22 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         return false;
     }
 
-    /** Longest message in bytes. */
+    /** Returns the maximum size of a message, in bytes. */
     int bufferBytes() {
         return current("sending").bufferBytes();
     }
 
-    /** Whether the calling thread is the one that reads. */
+    /** Returns whether the calling thread is the reader thread. */
     boolean isReader() {
         return reader.isCurrent();
     }
 
-    // ---- calls
+    // ---- Calls
 
     /**
-     * Calls; goes on with what is answered with "try again" or "busy" until the call timeout.
+     * Sends a request, and repeats it until the call timeout while the node answers "try again" or "busy".
      *
-     * @return the response
+     * @return the decoded response
      */
     @Override
     public <T> T call(String what, Message request, Decoder<T> decoder) {
@@ -241,7 +247,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         return true;
     }
 
-    /** As {@link #call}; nothing if the node answers with this status. */
+    /** Works like {@link #call}, but returns an empty result if the node answers with the status {@code absent}. */
     @Override
     public <T> Optional<T> callUnless(StatusCode absent, String what, Message request, Decoder<T> decoder) {
         try {
@@ -254,7 +260,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         }
     }
 
-    /** Calls once: "busy" is an answer like another. */
+    /** Sends a request once, and treats "busy" like any other refusal. */
     @Override
     public void callOnce(String what, Message request) {
         byte[] bytes = request.encode();
@@ -271,10 +277,10 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         }
     }
 
-    /** What a call came to; the response is in the buffer. */
+    /** The outcome of a call. The response itself is in the buffer. */
     private record Answer(StatusCode status, int length) {}
 
-    /** One request and its response, under the lock. */
+    /** Sends one request and receives its response. The caller must hold the lock. */
     private Answer exchange(String what, byte[] request) {
         int length = current(what).call(request, request.length, response);
         return new Answer(length < 0 ? failed(what, -length) : status(what, length), length);
@@ -299,7 +305,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
                 throw refusal(what, status);
             }
             if (scheduling.nanoTime() - start > options.callTimeout().toNanos()) {
-                throw new ClusterTimeoutException(what + ": the node goes on answering " + status.csName() + " after "
+                throw new ClusterTimeoutException(what + ": the node still answers " + status.csName() + " after "
                         + options.callTimeout().toMillis() + " ms");
             }
             scheduling.pause(pause);
@@ -309,7 +315,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
 
     private static <T> T whole(@Nullable T decoded, String what, int length) {
         if (decoded == null) {
-            throw new ClusterException(what + ": the node's answer of " + length + " bytes makes no sense");
+            throw new ClusterException(what + ": the node's answer of " + length + " bytes is malformed");
         }
         return decoded;
     }
@@ -322,7 +328,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         try {
             return StatusCode.ofNumber(number);
         } catch (IllegalArgumentException e) {
-            throw new ClusterException(what + ": the node answers with status " + number + ", which is unknown", e);
+            throw new ClusterException(what + ": the node answered with the unknown status " + number, e);
         }
     }
 
@@ -334,7 +340,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         };
     }
 
-    /** Sends a multicast; waits while senders are held back. */
+    /** Sends a multicast, and waits while flow control blocks senders. */
     void send(String what, byte[] message) {
         onPlatformThread(() -> {
             sendHere(what, message);
@@ -342,7 +348,9 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         });
     }
 
-    /** Sends a multicast unless senders are held back, or another thread is in a call; returns whether it did. */
+    /**
+     * Sends a multicast unless flow control blocks senders or another thread is in a call. Returns whether it was sent.
+     */
     boolean trySend(String what, byte[] message) {
         if (!calls.tryLock()) {
             return false;
@@ -375,14 +383,15 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
                 throw lost(what, -result);
             }
             if (isReader()) {
-                throw new BackPressureException(what + ": the node holds back senders until more has been read");
+                throw new BackPressureException(
+                        what + ": flow control blocks sending until this client has read more events");
             }
             scheduling.pause(pause);
             pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
         }
     }
 
-    /** Whether it was closed, by its owner or because an event was not handled. */
+    /** Returns whether the session is closed, either by its owner or because an event could not be handled. */
     boolean isClosed() {
         return closed;
     }
@@ -420,13 +429,13 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
             return carrier().submit(work::get).get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ClusterException known) {
-                known.addSuppressed(e); // where it was called from
+                known.addSuppressed(e); // This adds the caller's stack trace.
                 throw known;
             }
             throw new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted; whether it was done is unknown", e);
+            throw new ClusterException("interrupted during a call; it is unknown whether the call took effect", e);
         }
     }
 

@@ -11,7 +11,7 @@ import org.quorate.client.connection.Service;
 import org.quorate.client.request.VoteRequests;
 import org.quorate.ipc.message.VotequorumMessages;
 
-/** Votes (spec 40 §13). */
+/** Implements {@link Votes} with the votequorum service (spec 40 §13). */
 final class VotesSession implements Votes, AutoCloseable {
     private static final int LOCAL = 0;
 
@@ -30,22 +30,22 @@ final class VotesSession implements Votes, AutoCloseable {
 
     @Override
     public VoteInfo local() {
-        return info("votes of the local node", LOCAL);
+        return info("reading the votes of the local node", LOCAL);
     }
 
     @Override
     public VoteInfo of(int nodeId) {
         if (nodeId == LOCAL) {
-            throw new IllegalArgumentException("0 is no node's id");
+            throw new IllegalArgumentException("0 is not a valid node ID");
         }
-        return info("votes of node " + Integer.toUnsignedString(nodeId), nodeId);
+        return info("reading the votes of node " + Integer.toUnsignedString(nodeId), nodeId);
     }
 
     private VoteInfo info(String what, int nodeId) {
         VotequorumMessages.InfoResponse answer = requests.info(nodeId);
         VoteInfo.State[] states = VoteInfo.State.values();
         if (answer.state() < 1 || answer.state() > states.length) {
-            throw new ClusterException(what + ": the node is said to be in state " + answer.state());
+            throw new ClusterException(what + ": the answer contains the unknown node state " + answer.state());
         }
         return new VoteInfo(
                 answer.nodeId(),

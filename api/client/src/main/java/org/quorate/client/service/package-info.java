@@ -1,4 +1,4 @@
-/** Each service of a node behind the public interfaces. */
+/** Implements the public interfaces with the services of a node. */
 @NullMarked
 package org.quorate.client.service;
 

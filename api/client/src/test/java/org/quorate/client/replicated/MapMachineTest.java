@@ -14,7 +14,7 @@ import org.quorate.client.FencingToken;
 import org.quorate.client.Member;
 
 class MapMachineTest {
-    /** A snapshot of the entry "a" = 1 as members write it that do not say what is confirmed. */
+    /** A snapshot of the entry "a" = 1, as written by older members, which do not send what is confirmed. */
     private static final byte[] OLD_SNAPSHOT = HexFormat.of().parseHex("00000001" + "0000000161" + "0000000101");
 
     private final MapMachine machine = new MapMachine((key, value) -> {});

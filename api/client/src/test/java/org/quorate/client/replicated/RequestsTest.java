@@ -19,7 +19,7 @@ class RequestsTest {
     private final Sessions done = new Sessions();
     private final Requests requests = new Requests();
 
-    /** A member that stands still confirms nothing, while others go on to ask for a lock and to give up. */
+    /** A stalled member confirms nothing, while other members keep requesting a lock and timing out. */
     @Test
     void moreMayBeUnconfirmedThanAnswersAreKept() {
         done.present(Map.of(self, 1L));
@@ -35,7 +35,7 @@ class RequestsTest {
         assertThat(requests.next()).isEqualTo(3 * Sessions.ANSWERS + 1);
     }
 
-    /** Without quorum one may ask and give up for days. */
+    /** Without quorum, a process may keep requesting and timing out for days. */
     @Test
     void whatWasNeverSentLeavesNoTrace() {
         Requests.Request sent = requests.add(Claims.claim(1), false);

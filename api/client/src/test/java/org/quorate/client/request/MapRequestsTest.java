@@ -19,7 +19,10 @@ class MapRequestsTest {
 
     private final List<Message> sent = new ArrayList<>();
 
-    /** Returns requests to a node that begins an iteration with handle 0, and then does not answer the request for its first key. */
+    /**
+     * Returns requests to a node that starts an iteration with handle 0, and then does not answer the request for its
+     * first key.
+     */
     private MapRequests<IOException> stalling(boolean outlivesFailures) {
         return new MapRequests<>(new Calls<>() {
             @Override

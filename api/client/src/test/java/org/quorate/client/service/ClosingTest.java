@@ -25,7 +25,10 @@ import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.Message;
 import org.quorate.ipc.message.PlainResponse;
 
-/** What is ended when the connection is gone needs no node any more; else its answer counts. */
+/**
+ * Checks that closing succeeds without the node once the connection is lost, and that the node's answer counts
+ * otherwise.
+ */
 class ClosingTest {
     private static final int NODE = 1;
     private static final int PID = 77;
@@ -62,7 +65,7 @@ class ClosingTest {
             answer(status(StatusCode.NOT_EXIST));
             assertThatThrownBy(tracking::close)
                     .isInstanceOf(RequestRefusedException.class)
-                    .hasMessageContaining("end of tracking a.");
+                    .hasMessageContaining("untracking a.");
             assertThatCode(tracking::close).doesNotThrowAnyException();
         }
     }
@@ -136,7 +139,7 @@ class ClosingTest {
         assertThatCode(group::close).doesNotThrowAnyException();
     }
 
-    /** Hears and does nothing. */
+    /** Ignores all events. */
     private static final class Deaf implements GroupListener {
         @Override
         public void onMessage(GroupMessage message) {}

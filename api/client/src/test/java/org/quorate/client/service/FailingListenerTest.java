@@ -24,7 +24,7 @@ import org.quorate.client.ReconnectPolicy;
 import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.PlainResponse;
 
-/** Whose listener throws is told that it is out, and why. */
+/** Checks that a member whose listener throws learns that its membership has ended, and why. */
 class FailingListenerTest {
     private static final int NODE = 1;
     private static final int PID = 77;
@@ -135,7 +135,9 @@ class FailingListenerTest {
     void anEventThatMakesNoSenseIsTheReasonItself() throws InterruptedException {
         try (Group _ = join()) {
             connection.event(new PlainResponse(CpgMessages.CONFIGURATION_CHANGE, 1));
-            assertThat(awaitLoss()).hasMessageContaining("makes no sense").hasNoCause();
+            assertThat(awaitLoss())
+                    .hasMessageContaining("malformed group event")
+                    .hasNoCause();
         }
     }
 }

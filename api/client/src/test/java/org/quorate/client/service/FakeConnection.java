@@ -9,12 +9,12 @@ import org.quorate.client.connection.ServiceConnection;
 import org.quorate.ipc.message.Message;
 import org.quorate.posix.Errno;
 
-/** A service that answers what a test says. */
+/** A connection that returns the answers that a test has scripted. */
 final class FakeConnection implements ServiceConnection {
     private static final int BUFFER = 4096;
     private static final byte[] END = {};
 
-    /** Answers to calls, in order; the last is given again and again. */
+    /** The answers to calls, in order. The last one is repeated. */
     final Deque<byte[]> answers = new ArrayDeque<>();
 
     final BlockingQueue<byte[]> events = new LinkedBlockingQueue<>();
@@ -22,7 +22,7 @@ final class FakeConnection implements ServiceConnection {
     volatile Consumer<byte[]> onSend = message -> {};
     volatile boolean closed;
 
-    /** In the place of answers that were to come. */
+    /** Replaces the remaining answers. */
     synchronized void answer(Message... messages) {
         answers.clear();
         for (Message message : messages) {

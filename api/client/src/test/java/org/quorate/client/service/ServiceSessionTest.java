@@ -148,7 +148,7 @@ class ServiceSessionTest {
             onConnected = () -> {
                 Thread closer = Thread.ofPlatform().start(session::close);
                 while (closer.getState() != Thread.State.WAITING) {
-                    Thread.onSpinWait(); // it waits for the thread that is here
+                    Thread.onSpinWait(); // The closer waits for the current thread.
                 }
                 closing.add(closer);
             };
@@ -168,7 +168,7 @@ class ServiceSessionTest {
             assertThatThrownBy(() -> session.call("something", REQUEST))
                     .isInstanceOf(ClusterUnavailableException.class)
                     .hasMessageStartingWith(
-                            "something: not connected, because the connection to 'cfg' of the node is lost");
+                            "something: not connected, because the connection to the node's service 'cfg' is lost");
         }
     }
 
