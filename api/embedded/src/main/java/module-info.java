@@ -1,4 +1,4 @@
-/** A cluster node inside an application. */
+/** Runs a cluster node inside an application. */
 module org.quorate.embedded {
     requires org.quorate.host;
     requires transitive org.quorate.client;

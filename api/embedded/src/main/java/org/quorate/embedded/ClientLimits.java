@@ -3,10 +3,11 @@ package org.quorate.embedded;
 import org.quorate.ipc.libqb.EventLimits;
 
 /**
- * How far clients of an embedded node may be behind with their events; as of clients with sockets.
+ * Limits how far the clients of an embedded node may fall behind in reading their events. The limits match those for
+ * socket clients.
  *
- * @param events of one client
- * @param totalBytes of all clients together: beyond, who has the most is disconnected
+ * @param events the limits for one client
+ * @param totalBytes the limit for all clients together; beyond it, the client with the largest backlog is disconnected
  */
 record ClientLimits(EventLimits events, long totalBytes) {
     static final ClientLimits GENEROUS = new ClientLimits(EventLimits.GENEROUS, 128L * 1024 * 1024);

@@ -12,18 +12,21 @@ import javax.management.ObjectName;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps HotSpot's optimizing compiler from the node's own classes, as {@code packaging/jvm/compiler.json} does for the daemon. After each change of
- * load it would take a processor for minutes, for which the token then waits (docs/operating/speed.md). The application's classes are left alone.
+ * Excludes the node's own classes from HotSpot's optimizing compiler (C2), as {@code packaging/jvm/compiler.json} does
+ * for the daemon. After each change in load, C2 would occupy a CPU for minutes and delay the token
+ * (docs/operating/speed.md). The application's classes are not affected.
  */
 final class CompilerDirective {
-    /** {@code true} leaves the virtual machine as it is. */
+    /** The system property that leaves the JVM's compiler settings unchanged if it is {@code true}. */
     static final String OPTIMIZE = "org.quorate.optimize";
 
     private static final AtomicBoolean ASKED = new AtomicBoolean();
 
     private CompilerDirective() {}
 
-    /** Once for a virtual machine, and beside the start: loading the management classes takes a while. */
+    /**
+     * Adds the directive once per JVM. It does so in the background, because loading the management classes is slow.
+     */
     static void add() {
         if (!Boolean.getBoolean(OPTIMIZE) && ASKED.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().name("quorate-compiler-directive").start(() -> {
@@ -32,7 +35,7 @@ final class CompilerDirective {
                 } catch (IOException | RuntimeException | LinkageError e) {
                     LoggerFactory.getLogger(CompilerDirective.class)
                             .info(
-                                    "The optimizing compiler may delay messages, for it cannot be told: {}",
+                                    "Cannot add a compiler directive, so the optimizing compiler may delay messages: {}",
                                     e.toString());
                 }
             });
@@ -56,7 +59,10 @@ final class CompilerDirective {
                 .collect(Collectors.joining(", ", "[{match: [", "], c2: {Exclude: true}}]"));
     }
 
-    /** A class of its own: a runtime may lack the module {@code java.management}. */
+    /**
+     * Sends the diagnostic command. It is a separate class because a runtime may lack the module
+     * {@code java.management}.
+     */
     private static final class Diagnostics {
         static void addDirectives(String text) throws IOException {
             Path file = Files.createTempFile("quorate-compiler", ".json");

@@ -5,11 +5,11 @@ import org.quorate.client.ClusterException;
 import org.quorate.config.cmap.Cmap;
 
 /**
- * The library of a compression model of knet: an application that is a node need not bring along those it does not use. Messages that others
- * compressed by one that is missing are dropped, and logged.
+ * The library that implements a knet compression model. An application with an embedded node need not include the
+ * libraries that it does not use. Messages that other nodes compressed with a missing library are dropped and logged.
  *
- * @param artifact to depend on
- * @param witness a class of it
+ * @param artifact the Maven artifact to depend on
+ * @param witness a class whose presence shows that the library is available
  */
 record CompressionLibrary(String artifact, String witness) {
     private static final CompressionLibrary AIRCOMPRESSOR =
@@ -26,7 +26,11 @@ record CompressionLibrary(String artifact, String witness) {
                             "org.apache.commons:commons-compress",
                             "org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream"));
 
-    /** @throws ClusterException if the configured model lacks its library */
+    /**
+     * Checks that the library for the configured compression model is available.
+     *
+     * @throws ClusterException if it is missing
+     */
     static void require(Cmap configuration, String file) {
         String model = configuration.getString("totem.knet_compression_model");
         CompressionLibrary library = model == null ? null : OF_MODELS.get(model);

@@ -20,9 +20,11 @@ import org.quorate.runtime.ServiceWatcher;
 import org.quorate.runtime.ipc.InProcessSessions;
 import org.quorate.services.framework.ServiceId;
 
-/** The clients of an embedded node: those of the application it is in. */
+/** Serves the clients of an embedded node, which all belong to the embedding application. */
 final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Readers {
-    /** Requests of one client a turn: then the token comes first again. */
+    /**
+     * The maximum number of requests served per client and loop iteration, after which the token has priority again.
+     */
     private static final int REQUESTS_PER_TURN = 256;
 
     private static final long FULL_PAUSE_NANOS = 50_000;
@@ -32,10 +34,10 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
     private final ClientLimits limits;
     private final Log log;
 
-    /** What all clients have not read, in bytes. */
+    /** The size of the unread events of all clients, in bytes. */
     private final AtomicLong unreadBytes = new AtomicLong();
 
-    // ---- the node's thread's own
+    // ---- State that is confined to the node's thread
     private final Set<EmbeddedConnection> open = new LinkedHashSet<>();
     private final Set<EmbeddedConnection> unserved = new LinkedHashSet<>();
     private final List<EmbeddedConnection> told = new ArrayList<>();
@@ -56,9 +58,9 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         return limits;
     }
 
-    // ---- from any thread
+    // ---- Called from any thread
 
-    /** Has the node's thread run something; {@code false} if it runs nothing any more. */
+    /** Submits a task to the node's thread. Returns {@code false} if that thread no longer runs tasks. */
     boolean submit(Runnable task) {
         while (!queue.submit(task)) {
             if (queue.isClosed()) {
@@ -69,20 +71,23 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         return true;
     }
 
-    /** What became of a wish to connect. */
+    /** A connection request and its result. */
     private static final class Opening {
         final CountDownLatch done = new CountDownLatch(1);
         volatile int error = -Errno.ENOTCONN;
         volatile @Nullable EmbeddedConnection connection;
-        /** Who wanted it waits no more. */
+        /** Whether the caller has stopped waiting. */
         volatile boolean isCancelled;
     }
 
-    /** A connection, or a negated error number. */
+    /** The result of connecting: a connection or an errno. */
     sealed interface Outcome {
         record Connected(EmbeddedConnection connection) implements Outcome {}
 
-        /** {@code EAGAIN}: not yet; {@code ENOSYS}: this node has no such service; {@code ENOTCONN}: the node has ended. */
+        /**
+         * A refusal. {@code EAGAIN} means that the node is not ready yet, {@code ENOSYS} that it has no such service,
+         * and {@code ENOTCONN} that it has stopped.
+         */
         record Refused(int errno) implements Outcome {}
     }
 
@@ -109,7 +114,7 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         }
     }
 
-    /** Counts what clients have not read; negative when something is read. */
+    /** Adjusts the count of unread bytes. The argument is negative when events have been read. */
     void addUnread(long bytes) {
         unreadBytes.addAndGet(bytes);
     }
@@ -118,7 +123,7 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         boolean _ = submit(() -> end(connection));
     }
 
-    // ---- on the node's thread
+    // ---- Called on the node's thread
 
     private void open(ServiceId service, Opening opening) {
         try {
@@ -152,7 +157,7 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         }
     }
 
-    /** Its reader is woken at the end of the turn. */
+    /** Schedules a wakeup of the connection's reader for the end of this loop iteration. */
     void tell(EmbeddedConnection connection) {
         told.add(connection);
     }
@@ -161,12 +166,15 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         log.log(
                 Subsystem.QB,
                 Level.ERROR,
-                "An event of %s for a client in this process is lost: %d bytes are more than it can take",
+                "Dropping a %s event for an in-process client: %d bytes exceed the client's buffer",
                 connection.service().shortName(),
                 bytes);
     }
 
-    /** An event was added: too many in all cost whoever has the most of them its connection, at the end of the turn. */
+    /**
+     * Checks the memory limit after an event was added. If it is exceeded, the client with the largest backlog is
+     * disconnected at the end of this loop iteration.
+     */
     void checkMemory() {
         if (doomed != null || unreadBytes.get() <= limits.totalBytes()) {
             return;
@@ -191,12 +199,12 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
 
     @Override
     public void onServiceLoaded(ServiceId service) {
-        // its clients find it
+        // Clients look the service up when they connect.
     }
 
     @Override
     public void onServiceUnloading(ServiceId service) {
-        isLeaving = true; // only a node that leaves unloads services
+        isLeaving = true; // A node unloads services only when it is leaving.
         sessions.insideInput(() -> List.copyOf(open).stream()
                 .filter(connection -> connection.service() == service)
                 .forEach(this::end));
@@ -234,14 +242,14 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         for (EmbeddedConnection connection : open) {
             long _ = connection.silentNanos(nowNanos);
             if (connection.isLost()) {
-                silent = connection; // another one at the next turn
+                silent = connection; // Any others are disconnected in later iterations.
             }
         }
         if (silent != null) {
             end(silent, "it has read none of its events for " + limits.events().patienceNanos() / 1_000_000 + " ms");
         }
         if (doomed != null) {
-            end(doomed, "too much memory is occupied by events that were not read, most of them its own");
+            end(doomed, "unread events use too much memory, and this client has the largest backlog");
             doomed = null;
         }
     }
@@ -250,7 +258,7 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         log.log(
                 Subsystem.QB,
                 Level.ERROR,
-                "Disconnecting client of %s in this process: %s: %s bytes wait",
+                "Disconnecting client of %s in this process: %s (%s bytes unread)",
                 connection.service().shortName(),
                 reason,
                 Long.toString(connection.unreadBytes()));
@@ -267,7 +275,7 @@ final class EmbeddedClients implements ServiceWatcher, LoopPart, ReadingPace.Rea
         return sessions.nextStatisticsNanos();
     }
 
-    /** The node is over: nobody is served any more. */
+    /** Disconnects all clients after the node has stopped. */
     void close() {
         isLeaving = true;
         List.copyOf(open).forEach(this::end);

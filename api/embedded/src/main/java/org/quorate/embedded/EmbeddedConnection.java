@@ -13,11 +13,15 @@ import org.quorate.runtime.ipc.InProcessClient;
 import org.quorate.services.framework.ServiceId;
 
 /**
- * A client of one service in the node's own process: requests go to the node's thread and events come back by queues. Bounds are
- * those of clients with sockets: who does not read is held back, and in the end disconnected.
+ * A connection to one service of a node in the same process. Requests go to the node's thread, and events come back,
+ * through queues. The limits are those for socket clients: a client that does not read is throttled and eventually
+ * disconnected.
  */
 final class EmbeddedConnection extends InProcessClient implements ServiceConnection {
-    /** Multicasts that wait for the node's thread: some ms of the fastest sender. */
+    /**
+     * The maximum number of multicasts queued for the node's thread. The fastest sender produces that many in a few
+     * milliseconds.
+     */
     private static final int MAX_WAITING = 4096;
 
     private static final long MAX_WAITING_BYTES = 4 * 1024 * 1024;
@@ -25,28 +29,28 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
     private final EmbeddedClients clients;
     private final Runnable serving;
 
-    // ---- to the node's thread
+    // ---- Passed to the node's thread
     private final ConcurrentLinkedQueue<byte[]> requests = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingRequests = new AtomicLong();
     private final AtomicLong waitingBytes = new AtomicLong();
-    /** Whether the node's thread has been asked to look here, and has not yet begun to. */
+    /** Whether the node's thread has been asked to serve this connection and has not started yet. */
     private final AtomicBoolean isCalled = new AtomicBoolean();
-    /** The request whose caller waits, and where its answer goes. */
+    /** The request whose caller is waiting, with the buffer for its response. */
     private volatile @Nullable Call call;
 
-    // ---- from the node's thread
+    // ---- Passed from the node's thread
     private final ConcurrentLinkedQueue<byte[]> events = new ConcurrentLinkedQueue<>();
     private final AtomicLong eventBytes = new AtomicLong();
-    /** Events its reader has taken. */
+    /** The number of events that the reader has taken. */
     private volatile long eventsRead;
 
     private volatile @Nullable Thread reader;
     private volatile boolean gone;
     private volatile boolean abandoned;
-    /** Whether it may send nothing while it is behind with its events. */
+    /** Whether the client is barred from sending while it is behind in reading its events. */
     private volatile boolean heldByFlowControl = true;
 
-    // ---- the node's thread's own
+    // ---- State that is confined to the node's thread
     private boolean told;
     private boolean dropsEvents;
     private long eventsReadBefore;
@@ -59,7 +63,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         this.serving = () -> clients.serve(this);
     }
 
-    // ---- the application's side
+    // ---- The application's side
 
     @Override
     public int send(byte[] message, int length) {
@@ -79,7 +83,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         return callNode() ? 0 : -Errno.ENOTCONN;
     }
 
-    /** Has the node's thread look here. */
+    /** Asks the node's thread to serve this connection. */
     private boolean callNode() {
         if (isCalled.compareAndSet(false, true) && !clients.submit(serving)) {
             gone = true;
@@ -102,7 +106,8 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         boolean interrupted = false;
         while (made.result() == 0 && !gone) {
             LockSupport.park(this);
-            interrupted |= Thread.interrupted(); // the answer comes soon, and would be taken for that of the next call
+            // The wait continues after an interrupt, because the next call would take this response for its own.
+            interrupted |= Thread.interrupted();
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -129,7 +134,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         return !events.isEmpty();
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // by the one reader
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the single reader thread updates the counter.
     private void took(byte[] event) {
         eventsRead++;
         count(-event.length);
@@ -140,7 +145,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         clients.addUnread(bytes);
     }
 
-    /** {@code null} if none comes any more. */
+    /** Waits for the next event. Returns {@code null} if no more events will arrive. */
     private byte @Nullable [] awaitEvent() {
         reader = Thread.currentThread();
         boolean interrupted = false;
@@ -152,7 +157,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         }
         reader = null;
         if (event == null) {
-            event = events.poll(); // what was told before the end
+            event = events.poll(); // An event may have been queued just before the end.
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -179,16 +184,16 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         }
     }
 
-    // ---- the node's side
+    // ---- The node's side
 
     /**
-     * Takes requests in the order they were made.
+     * Processes requests in the order in which they were made.
      *
-     * @return whether there are more
+     * @return whether more requests are waiting
      */
     boolean serve(int limit) {
         isCalled.set(false);
-        // a request may end the session
+        // A request may end the session.
         for (int taken = 0; isOpen() && taken < limit; taken++) {
             if (clients.isStopped(service())) {
                 return hasRequest();
@@ -236,7 +241,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         }
     }
 
-    /** The end of a turn in which there were events. */
+    /** Wakes the reader at the end of a loop iteration that produced events. */
     void wake() {
         told = false;
         wakeReader();
@@ -254,7 +259,10 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         }
     }
 
-    /** To be called in each turn: for how long it has read none of the events that wait for it. */
+    /**
+     * Returns for how long the client has read none of its waiting events, in nanoseconds. It must be called in every
+     * loop iteration.
+     */
     long silentNanos(long nowNanos) {
         long read = eventsRead;
         if (unreadBytes() == 0 || read != eventsReadBefore) {
@@ -265,12 +273,15 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         return silentNanos;
     }
 
-    /** Whether it is {@linkplain #isOverwhelmed overwhelmed} and has read nothing for longer than a client that reads can. */
+    /**
+     * Returns whether the client is {@linkplain #isOverwhelmed overwhelmed} and has read nothing for longer than a
+     * working client would.
+     */
     boolean isLost() {
         return isOverwhelmed() && silentNanos >= limits().patienceNanos();
     }
 
-    /** Whoever does not read comes first. */
+    /** Compares the backlogs. A client that has stopped reading counts as further behind than one that still reads. */
     boolean isFurtherBehindThan(EmbeddedConnection other) {
         boolean reads = silentNanos < EventLimits.READING_NANOS;
         return reads != other.silentNanos < EventLimits.READING_NANOS ? !reads : unreadBytes() > other.unreadBytes();
@@ -281,7 +292,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         return eventBytes.get();
     }
 
-    /** It is told nothing any more, and what waits is given up: it is about to end. */
+    /** Discards all waiting and future events, because the connection is about to be closed. */
     void dropEvents() {
         dropsEvents = true;
         for (byte[] event = events.poll(); event != null; event = events.poll()) {
@@ -289,7 +300,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         }
     }
 
-    /** The session ends, by whichever side; what was told before can still be read. */
+    /** Ends the session on behalf of either side. Events that are already queued can still be read. */
     void end() {
         endSession(true);
         gone = true;

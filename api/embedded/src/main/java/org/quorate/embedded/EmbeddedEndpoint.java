@@ -10,14 +10,18 @@ import org.quorate.client.connection.ServiceConnection;
 import org.quorate.posix.Errno;
 import org.quorate.runtime.ipc.InProcessSessions;
 
-/** The services of the node in this process. */
+/** Connects to the services of the node in this process. */
 final class EmbeddedEndpoint implements Endpoint {
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final EmbeddedClients clients;
     private final Duration patience;
 
-    /** @param patience with a node whose first ring is forming */
+    /**
+     * Creates an endpoint.
+     *
+     * @param patience how long to wait for a node whose first ring is still forming
+     */
     EmbeddedEndpoint(EmbeddedClients clients, Duration patience) {
         this.clients = clients;
         this.patience = patience;
@@ -53,9 +57,11 @@ final class EmbeddedEndpoint implements Endpoint {
     private static ClusterUnavailableException failure(Service service, int errno) {
         return new ClusterUnavailableException(
                 switch (errno) {
-                    case Errno.EAGAIN -> "the node's first ring is forming; '" + service + "' is not served yet";
-                    case Errno.ENOSYS -> "this node has no '" + service + "': see quorum.provider in its configuration";
-                    default -> "the node has ended";
+                    case Errno.EAGAIN ->
+                        "the node's first ring is still forming; service '" + service + "' is not available yet";
+                    case Errno.ENOSYS ->
+                        "this node has no service '" + service + "': see quorum.provider in its configuration";
+                    default -> "the node has stopped";
                 });
     }
 }

@@ -19,8 +19,8 @@ import org.quorate.engine.Node;
 import org.quorate.host.LocalMachine;
 
 /**
- * A node of the cluster in this process: the application is a member itself, and no daemon runs here. To the other nodes, Quorate or
- * corosync, it is a node like all others.
+ * A cluster node that runs inside this process. The application is itself a member, and no daemon runs on its machine.
+ * To the other nodes, whether they run Quorate or corosync, it is an ordinary node.
  *
  * <pre>{@code
  * try (EmbeddedNode node = EmbeddedNode.start(EmbeddedSettings.of(Path.of("corosync.conf")));
@@ -29,12 +29,13 @@ import org.quorate.host.LocalMachine;
  * }
  * }</pre>
  *
- * The node lives as long as the process, and is heard as long as the process runs: what stops the virtual machine for longer than the token
- * timeout, a long garbage collection for example, has the others form a ring without it. It takes neither real-time priority nor locked memory,
- * as the daemon does, and its log goes to SLF4J. Programs of corosync's libraries on this machine cannot reach it.
+ * <p>The node exists only as long as the process, and responds only while the process is running. If the JVM stalls for
+ * longer than the token timeout, for example in a long garbage collection, the other nodes form a ring without it.
+ * Unlike the daemon, it uses neither real-time priority nor locked memory, and it logs to SLF4J. Programs on this
+ * machine that use corosync's libraries cannot connect to it.
  */
 public final class EmbeddedNode implements AutoCloseable {
-    /** Much longer than a leave takes. */
+    /** The timeout for leaving the ring, which is much longer than a leave normally takes. */
     private static final Duration LEAVE = Duration.ofSeconds(10);
 
     private final NodeThread thread;
@@ -44,9 +45,10 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Reads the configuration and starts the node; its first ring forms meanwhile.
+     * Reads the configuration and starts the node. The first ring forms in the background.
      *
-     * @throws ClusterException if the configuration is refused, what it asks for is not supported, or the state directory cannot be used; says why
+     * @throws ClusterException if the configuration is invalid or needs an unsupported feature, or if the state
+     *     directory cannot be used; the message gives the reason
      */
     public static EmbeddedNode start(EmbeddedSettings settings) {
         return start(settings, ClientLimits.GENEROUS);
@@ -81,37 +83,43 @@ public final class EmbeddedNode implements AutoCloseable {
         try {
             return Files.createDirectories(directory).toString();
         } catch (IOException e) {
-            throw new ClusterException("the state directory " + directory + " cannot be made: " + e.getMessage(), e);
+            throw new ClusterException("cannot create the state directory " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    /** Id of the node, unsigned. */
+    /** Returns the ID of the node, which is unsigned. */
     public int nodeId() {
         return thread.nodeId();
     }
 
-    /** Connects to this node; as often as is wanted. */
+    /** Opens a connection to this node with the default options. Any number of connections may be open. */
     public Cluster connect() {
         return connect(ConnectOptions.DEFAULT);
     }
 
     /**
-     * Connects to this node. Waits up to the connect timeout for the first ring; what the node's end makes of connections is
-     * {@link org.quorate.client.ClusterUnavailableException}.
+     * Opens a connection to this node. It waits up to the connect timeout for the first ring. Once the node has
+     * stopped, its connections throw {@link org.quorate.client.ClusterUnavailableException}.
+     *
+     * @throws org.quorate.client.ClusterUnavailableException if the first ring does not form in time, or the node has
+     *     stopped
      */
     public Cluster connect(ConnectOptions options) {
         return new ConnectedCluster(new EmbeddedEndpoint(thread.clients(), options.connectTimeout()), options);
     }
 
-    /** Completed when the node has ended, by whatever: closing, a shutdown that was asked for, an operator's kill, its own decision. */
+    /**
+     * Returns a future that completes when the node has stopped for any reason: it was closed, asked to shut down or
+     * killed by an operator, or it exited by itself.
+     */
     public CompletableFuture<NodeEnd> end() {
         return thread.end().copy();
     }
 
     /**
-     * Leaves the ring in order and waits for it. Closing again, or after the node's end, does nothing.
+     * Leaves the ring cleanly and waits until the node has stopped. This has no effect if the node has already stopped.
      *
-     * @throws ClusterTimeoutException if the node has not ended after 10 s
+     * @throws ClusterTimeoutException if the node has not stopped after 10 s
      */
     @Override
     public void close() {
@@ -121,9 +129,9 @@ public final class EmbeddedNode implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException e) {
-            throw new ClusterTimeoutException("the node has not ended after " + LEAVE.toSeconds() + " s");
+            throw new ClusterTimeoutException("the node has not stopped after " + LEAVE.toSeconds() + " s");
         } catch (java.util.concurrent.ExecutionException e) {
-            throw new IllegalStateException("the end of a node is always told", e);
+            throw new IllegalStateException("the node's termination future must not complete exceptionally", e);
         }
     }
 }

@@ -9,7 +9,7 @@ import org.quorate.runtime.NodeLog;
 import org.quorate.runtime.host.StateDirectory;
 import org.quorate.runtime.net.LinkSockets;
 
-/** What an embedded node does to its machine. */
+/** Carries out the side effects of an embedded node on its machine. */
 final class EmbeddedOutputs extends MachineOutputs {
     EmbeddedOutputs(
             NodeLog log,
@@ -23,16 +23,18 @@ final class EmbeddedOutputs extends MachineOutputs {
 
     @Override
     public void event(NodeEvent event) {
-        // the application tracks quorum by its session
+        // The application tracks quorum through its own session.
     }
 
     @Override
     public void cpgMessage(long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
-        throw new IllegalStateException("all members of groups are in sessions");
+        throw new IllegalStateException(
+                "unexpected CPG callback: every group member of an embedded node has a session");
     }
 
     @Override
     public void cpgConfiguration(long client, CpgConfiguration configuration) {
-        throw new IllegalStateException("all members of groups are in sessions");
+        throw new IllegalStateException(
+                "unexpected CPG callback: every group member of an embedded node has a session");
     }
 }

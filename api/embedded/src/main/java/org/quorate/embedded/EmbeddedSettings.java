@@ -4,26 +4,27 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What an embedded node needs to know beyond its corosync.conf.
+ * The settings of an embedded node that go beyond its corosync.conf.
  *
- * @param configuration the corosync.conf, with a nodelist; its {@code totem.keyfile} is read as the daemon reads it
- * @param stateDirectory where the ring id is kept, without which a restarted node could tear a ring apart; one per node. Empty: what the
- *     file says in {@code system.state_dir}
- * @param localName which node of the nodelist this is, by its {@code name}. Empty: found by this machine's name and addresses, as
- *     the daemon does
+ * @param configuration the path of corosync.conf, which must have a nodelist; its {@code totem.keyfile} is read in the
+ *     same way as by the daemon
+ * @param stateDirectory the directory that stores the ring ID, without which a restarted node could disrupt a ring;
+ *     each node needs its own. If empty, {@code system.state_dir} from the file is used
+ * @param localName the {@code name} of this node in the nodelist. If empty, the node is identified by this machine's
+ *     name and addresses, as in the daemon
  */
 public record EmbeddedSettings(Path configuration, Optional<Path> stateDirectory, Optional<String> localName) {
-    /** Everything as in the file. */
+    /** Returns settings that take everything from the given file. */
     public static EmbeddedSettings of(Path configuration) {
         return new EmbeddedSettings(configuration, Optional.empty(), Optional.empty());
     }
 
-    /** The same with a state directory of its own, which is made if it is not there. */
+    /** Returns a copy with the given state directory, which is created at startup if it does not exist. */
     public EmbeddedSettings withStateDirectory(Path directory) {
         return new EmbeddedSettings(configuration, Optional.of(directory), localName);
     }
 
-    /** The same as the node of that name. */
+    /** Returns a copy that runs as the nodelist entry with the given name. */
     public EmbeddedSettings withLocalName(String name) {
         return new EmbeddedSettings(configuration, stateDirectory, Optional.of(name));
     }

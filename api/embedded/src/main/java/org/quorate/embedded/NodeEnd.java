@@ -1,13 +1,13 @@
 package org.quorate.embedded;
 
 /**
- * How an embedded node ended.
+ * Describes how an embedded node stopped.
  *
- * @param status what the daemon would exit with (spec 50 §2.1); 0 for an orderly end
- * @param reason for a reader; empty for an orderly end
+ * @param status the exit status that the daemon would have (spec 50 §2.1); 0 for a clean shutdown
+ * @param reason a human-readable reason; empty for a clean shutdown
  */
 public record NodeEnd(int status, String reason) {
-    /** Whether it left the ring by itself, because it was closed or asked to shut down. */
+    /** Returns whether the node left the ring cleanly, because it was closed or asked to shut down. */
     public boolean isOrderly() {
         return status == 0;
     }

@@ -29,10 +29,10 @@ import org.quorate.runtime.host.StateDirectory;
 import org.quorate.runtime.ipc.InProcessSessions;
 import org.quorate.runtime.net.LinkSockets;
 
-/** The thread that owns an embedded node, from its start to its end, and all that the node needs. */
+/** The thread that runs an embedded node from start to stop, together with all of the node's resources. */
 final class NodeThread {
     private static final int MAX_EPOLL_EVENTS = 64;
-    /** As a daemon whose loop fails. */
+    /** The exit status of a daemon whose event loop fails. */
     private static final int LOOP_FAILED_STATUS = 15;
 
     private final int nodeId;
@@ -67,7 +67,11 @@ final class NodeThread {
         this.resources = resources;
     }
 
-    /** @param file as the configuration was read from, for a reload */
+    /**
+     * Creates the node and starts its thread.
+     *
+     * @param file the path from which the configuration was read, which a reload reads again
+     */
     static NodeThread start(
             ConfigurationResult.Accepted accepted,
             HostEnvironment machine,
@@ -139,7 +143,7 @@ final class NodeThread {
                 resources);
     }
 
-    /** To be closed in the opposite order. */
+    /** Registers a resource. Resources are closed in reverse order. */
     private static <T extends AutoCloseable> T opened(Deque<AutoCloseable> resources, T made) {
         resources.push(made);
         return made;
@@ -157,7 +161,7 @@ final class NodeThread {
         return end;
     }
 
-    /** From any thread. */
+    /** Asks the node to shut down. Any thread may call this. */
     void shutDown() {
         boolean _ = clients.submit(() -> node.shutDown(clock.nanos()));
     }
@@ -170,18 +174,18 @@ final class NodeThread {
                     ? new NodeEnd(0, "")
                     : new NodeEnd(
                             outputs.exitStatus(),
-                            "the node ended with status " + outputs.exitStatus() + " at " + outputs.exitPlace()
-                                    + "; its log says why");
+                            "the node stopped with status " + outputs.exitStatus() + " at " + outputs.exitPlace()
+                                    + "; see its log for the reason");
         } catch (PosixException | RuntimeException | Error e) {
-            log.log(Subsystem.MAIN, Level.EMERG, "The node's loop failed: %s", e.toString());
-            how = new NodeEnd(LOOP_FAILED_STATUS, "the node's loop failed: " + e);
+            log.log(Subsystem.MAIN, Level.EMERG, "The node's event loop failed: %s", e.toString());
+            how = new NodeEnd(LOOP_FAILED_STATUS, "the node's event loop failed: " + e);
         }
         try {
             clients.close();
             queue.close();
             queue.runRest();
         } catch (RuntimeException | Error e) {
-            log.log(Subsystem.MAIN, Level.ERROR, "Clients are not told of the node's end: %s", e.toString());
+            log.log(Subsystem.MAIN, Level.ERROR, "Cannot notify clients that the node has stopped: %s", e.toString());
         } finally {
             release(resources, log);
             end.complete(how);
@@ -193,7 +197,11 @@ final class NodeThread {
             try {
                 resource.close();
             } catch (Exception e) {
-                log.log(Subsystem.MAIN, Level.WARNING, "Not released after the node's end: %s", e.toString());
+                log.log(
+                        Subsystem.MAIN,
+                        Level.WARNING,
+                        "Cannot release a resource of the stopped node: %s",
+                        e.toString());
             }
         }
     }

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lines of an embedded node, to the application's log: loggers {@code org.quorate.node.totem} and so on, whose levels decide instead
- * of the section logging. A thread of its own writes them, because the node's must not wait for an appender.
+ * Forwards the log of an embedded node to the application's SLF4J loggers, such as {@code org.quorate.node.totem}.
+ * Their levels apply instead of the {@code logging} section of corosync.conf. A separate thread writes the lines,
+ * because the node's thread must not wait for an appender.
  */
 final class Slf4jLog implements NodeLog, AutoCloseable {
     private static final int QUEUE_LINES = 8192;
@@ -72,15 +73,15 @@ final class Slf4jLog implements NodeLog, AutoCloseable {
 
     @Override
     public void apply(LoggingConfiguration configuration) {
-        // the application's log has its own configuration
+        // The application configures its own logging.
     }
 
     @Override
     public void reopen() {
-        // the application's log has its own files
+        // The application manages its own log files.
     }
 
-    @SuppressWarnings("ReferenceEquality") // the end is one object
+    @SuppressWarnings("ReferenceEquality") // END is a sentinel that is compared by identity.
     private void write() {
         long reported = 0;
         while (true) {
@@ -96,7 +97,9 @@ final class Slf4jLog implements NodeLog, AutoCloseable {
             long lost = dropped.get();
             if (lost != reported) {
                 logger(Subsystem.MAIN)
-                        .warn("{} log lines were lost: the log is slow, or an appender fails", lost - reported);
+                        .warn(
+                                "{} log lines were dropped because logging is too slow or an appender failed",
+                                lost - reported);
                 reported = lost;
             }
             write(event);
@@ -107,11 +110,11 @@ final class Slf4jLog implements NodeLog, AutoCloseable {
         try {
             logger(event.subsystem()).atLevel(level(event.level())).log(event.text());
         } catch (RuntimeException e) {
-            dropped.incrementAndGet(); // an appender's failure is not the node's; the count is told
+            dropped.incrementAndGet(); // An appender's failure must not affect the node; the count is logged.
         }
     }
 
-    /** Writes what is queued, at most 3 s long. */
+    /** Writes the queued lines, waiting up to 3 s for the writer thread. */
     @Override
     public void close() {
         try {

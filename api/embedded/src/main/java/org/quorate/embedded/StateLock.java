@@ -9,7 +9,10 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.ClusterException;
 
-/** Keeps a second embedded node from a state directory: two that count one ring id on would form rings of the same name. */
+/**
+ * Prevents a second embedded node from using a state directory. Two nodes that increment the same stored ring ID would
+ * form different rings with the same ID.
+ */
 final class StateLock implements AutoCloseable {
     private final FileChannel file;
 
@@ -17,7 +20,11 @@ final class StateLock implements AutoCloseable {
         this.file = file;
     }
 
-    /** @throws ClusterException if another one has it */
+    /**
+     * Locks the directory.
+     *
+     * @throws ClusterException if another node holds the lock
+     */
     static StateLock take(Path directory) throws IOException {
         Path path = directory.resolve("embedded.lock");
         FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -30,8 +37,8 @@ final class StateLock implements AutoCloseable {
             }
         }
         if (lock == null) {
-            throw new ClusterException("a node runs already with state directory " + directory + ": "
-                    + path.getFileName() + " is locked; give each node a state directory of its own");
+            throw new ClusterException("a node is already running with state directory " + directory + ": "
+                    + path.getFileName() + " is locked; give each node its own state directory");
         }
         return new StateLock(file);
     }
@@ -40,7 +47,7 @@ final class StateLock implements AutoCloseable {
         try {
             return file.tryLock();
         } catch (OverlappingFileLockException e) {
-            return null; // by this process
+            return null; // This process already holds the lock.
         }
     }
 

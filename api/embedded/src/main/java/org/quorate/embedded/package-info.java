@@ -1,4 +1,4 @@
-/** A node of the cluster in the application's own process; begin with {@link org.quorate.embedded.EmbeddedNode}. */
+/** Runs a cluster node in the application's own process. Start with {@link org.quorate.embedded.EmbeddedNode}. */
 @NullMarked
 package org.quorate.embedded;
 

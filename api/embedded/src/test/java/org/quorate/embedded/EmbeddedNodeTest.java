@@ -36,7 +36,7 @@ import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.ipc.libqb.EventLimits;
 
-/** Nodes on 127.0.0.x, each on a free port of its cluster's own. */
+/** Runs nodes on 127.0.0.x. Each cluster uses its own free port. */
 class EmbeddedNodeTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -72,7 +72,7 @@ class EmbeddedNodeTest {
         }
     }
 
-    /** Keeps what comes. */
+    /** Records the events of a group. */
     private static class Heard implements GroupListener {
         final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
         final BlockingQueue<ClusterException> losses = new LinkedBlockingQueue<>();
@@ -147,7 +147,7 @@ class EmbeddedNodeTest {
             }
             for (Heard heard : all) {
                 while (!heard.next().equals("3 members")) {
-                    // members come one after the other
+                    // The members join one at a time.
                 }
             }
             List<Thread> senders = groups.stream()
@@ -190,7 +190,7 @@ class EmbeddedNodeTest {
         assertThatThrownBy(() -> group.send(new byte[1])).isInstanceOf(ClusterUnavailableException.class);
         assertThatThrownBy(node::connect)
                 .isInstanceOf(ClusterUnavailableException.class)
-                .hasMessage("the node has ended");
+                .hasMessage("the node has stopped");
         cluster.close();
         node.close();
         node.close();
@@ -202,7 +202,7 @@ class EmbeddedNodeTest {
             assertThat(node.nodeId()).isEqualTo(1);
             assertThatThrownBy(() -> EmbeddedNode.start(settings(1, 1, "")))
                     .isInstanceOf(ClusterException.class)
-                    .hasMessageStartingWith("a node runs already with state directory ");
+                    .hasMessageStartingWith("a node is already running with state directory ");
         }
         try (EmbeddedNode again = EmbeddedNode.start(settings(1, 1, ""))) {
             assertThat(again.nodeId()).isEqualTo(1);
@@ -230,7 +230,7 @@ class EmbeddedNodeTest {
         }
     }
 
-    /** Nobody who connects or asks while the node ends waits for ever. */
+    /** No thread that connects or sends a request while the node stops waits forever. */
     @Test
     void whoComesWhileTheNodeEndsIsTold() throws InterruptedException {
         for (int round = 0; round < 5; round++) {
@@ -267,22 +267,26 @@ class EmbeddedNodeTest {
         }
     }
 
-    /** The others go on, and so does the node. */
+    /** The other clients and the node keep running. */
     @Test
     void whoReadsNothingIsDisconnected() throws InterruptedException {
         EventLimits silence = new EventLimits(50_000, 200_000, 300_000_000);
-        // The reader never has the limit unread, so it stays however long it waits for a processor.
+        // The reader's backlog never reaches the limit, so it stays connected however long it waits for a CPU.
         oneStandsAndTheOtherReads(new ClientLimits(silence, 100_000_000), 2000, 1000, 40);
     }
 
-    /** So that one listener does not take all memory from the application. */
+    /** One listener must not use up the application's memory. */
     @Test
     void whoHasTheMostUnreadIsDisconnectedWhenMemoryRunsOut() throws InterruptedException {
         EventLimits patient = new EventLimits(400_000, 100_000_000, 600_000_000_000L);
         oneStandsAndTheOtherReads(new ClientLimits(patient, 1_000_000), 30, 100_000, 1);
     }
 
-    /** @param ahead of what the reader has heard, the sender may be so many messages */
+    /**
+     * Sends to one stalled listener and one that reads.
+     *
+     * @param ahead the number of messages by which the sender may be ahead of the reader
+     */
     private void oneStandsAndTheOtherReads(ClientLimits limits, int messages, int size, int ahead)
             throws InterruptedException {
         CountDownLatch goOn = new CountDownLatch(1);
@@ -318,7 +322,7 @@ class EmbeddedNodeTest {
                 }
                 assertThat(other.members("standing")).extracting(Member::pid).containsExactly(2);
             } finally {
-                goOn.countDown(); // a listener that stands is waited for when its group is closed
+                goOn.countDown(); // Closing a group waits for its stalled listener.
             }
             assertThat(standing.losses.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .isNotNull();
@@ -332,7 +336,7 @@ class EmbeddedNodeTest {
         }
     }
 
-    /** A listener that does not return holds back who sends, and nothing is lost when it goes on. */
+    /** A listener that does not return throttles the senders, and nothing is lost when it resumes. */
     @Test
     void aListenerThatStandsStillHoldsItsSendersBack() throws InterruptedException {
         CountDownLatch goOn = new CountDownLatch(1);
