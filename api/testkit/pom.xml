@@ -19,7 +19,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId></dependency>
-    <!-- whoever writes tests has it -->
+    <!-- The application's tests provide JUnit themselves. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -1,4 +1,4 @@
-/** A simulated cluster for tests of applications. */
+/** Provides a simulated cluster for testing applications. */
 module org.quorate.testkit {
     requires transitive org.quorate.client;
     requires org.quorate.runtime;

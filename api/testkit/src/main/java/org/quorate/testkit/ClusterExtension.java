@@ -9,16 +9,16 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.quorate.base.RandomSource;
 
-/** Makes the cluster of a {@link ClusterTest}, and tells the seed of one that fails. */
+/** The JUnit extension that creates the cluster for a {@link ClusterTest}, and reports the seed if the test fails. */
 public final class ClusterExtension implements ParameterResolver, TestExecutionExceptionHandler, AfterEachCallback {
-    /** Names the seed of all cluster tests that have none of their own. */
+    /** The system property that sets the seed for all cluster tests that do not specify one. */
     public static final String SEED_PROPERTY = "quorate.seed";
 
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(ClusterExtension.class);
     private static final String CLUSTER = "cluster";
 
-    /** Made by JUnit. */
+    /** Creates the extension. JUnit calls this constructor. */
     public ClusterExtension() {}
 
     @Override
@@ -30,7 +30,8 @@ public final class ClusterExtension implements ParameterResolver, TestExecutionE
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ClusterTest wanted = context.getTestMethod()
                 .flatMap(method -> AnnotationSupport.findAnnotation(method, ClusterTest.class))
-                .orElseThrow(() -> new IllegalStateException("a test with a TestCluster is a @ClusterTest"));
+                .orElseThrow(() -> new IllegalStateException(
+                        "a test with a TestCluster parameter must be annotated with @ClusterTest"));
         TestCluster made = TestCluster.ofNodes(wanted.nodes(), seed(wanted));
         context.getStore(NAMESPACE).put(CLUSTER, new Made(made));
         made.awaitRing();
@@ -65,17 +66,17 @@ public final class ClusterExtension implements ParameterResolver, TestExecutionE
                 .map(Made::cluster);
     }
 
-    /** What versions of JUnit do with a closeable in a store differs. */
+    /** Wraps the cluster, because JUnit versions differ in how they treat a closeable value in a store. */
     private record Made(TestCluster cluster) {}
 
-    /** Goes with the failure, so that whoever shows it shows the seed. */
+    /** Is added to the failure as a suppressed exception, so that every report of the failure shows the seed. */
     private static final class SeedOfThisRun extends Exception {
         private static final long serialVersionUID = 1;
 
         SeedOfThisRun(TestCluster cluster) {
             super(
                     "the cluster had seed " + cluster.seed() + ": -D" + SEED_PROPERTY + "=" + cluster.seed()
-                            + " runs it again; it failed after " + cluster.now() + " of virtual time",
+                            + " reproduces this run; it failed after " + cluster.now() + " of virtual time",
                     null,
                     false,
                     false);

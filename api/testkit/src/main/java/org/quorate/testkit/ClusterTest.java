@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test with a simulated cluster, which comes as a parameter of type {@link TestCluster}, in one quorate ring. If the test fails its seed
- * is told; {@code -Dquorate.seed=N} runs it with that one.
+ * Marks a test that runs with a simulated cluster. The cluster is passed as a parameter of type {@link TestCluster},
+ * with all nodes in one quorate ring. If the test fails, its seed is reported, and {@code -Dquorate.seed=N} repeats the
+ * run with that seed.
  *
  * <pre>{@code
  * @ClusterTest(nodes = 3)
@@ -21,12 +22,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(ClusterExtension.class)
 public @interface ClusterTest {
-    /** A seed that is new in each run. */
+    /** The value of {@link #seed} that selects a new seed in each run, unless {@code -Dquorate.seed} is set. */
     long FRESH = 0;
 
-    /** How many nodes, 1..250. */
+    /** Returns the number of nodes, 1 to 250. */
     int nodes() default 3;
 
-    /** The seed. */
+    /** Returns the seed of the simulation. */
     long seed() default FRESH;
 }

@@ -18,13 +18,13 @@ import org.quorate.services.framework.ServiceId;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
-/** The clients of one simulated node, whichever incarnation of it runs. */
+/** Serves the clients of one simulated node, across restarts of that node. */
 final class NodeClients implements Endpoint, ReadingPace.Readers {
-    /** Of a request on its way to the node: what a wake-up takes. */
+    /** The minimum delay of a request on its way to the node, which models a thread wakeup. */
     private static final long MIN_DELAY_NANOS = 5_000;
 
     private static final long JITTER_NANOS = 45_000;
-    /** Requests that wait for room in the ring, or for a node that stands still. */
+    /** The retry interval for requests that wait for capacity in the ring or for a paused node. */
     private static final long HELD_NANOS = 200_000;
 
     private static final long CONNECT_PAUSE_NANOS = 10_000_000;
@@ -46,7 +46,11 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
     private long connected;
     private long ended;
 
-    /** @param patienceNanos of who connects, with a node whose first ring is forming */
+    /**
+     * Creates the endpoint.
+     *
+     * @param patienceNanos how long a connecting client waits for a node whose first ring is still forming
+     */
     NodeClients(
             SimulatedCluster cluster,
             SimulatedNode node,
@@ -60,9 +64,9 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
         this.patienceNanos = patienceNanos;
     }
 
-    // ---- what becomes of the node
+    // ---- The node's lifecycle
 
-    /** A synchronisation is complete: clients may come. */
+    /** Starts accepting clients after a synchronization has completed. */
     void onReady() {
         if (!isReady) {
             isReady = true;
@@ -82,7 +86,7 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
         });
     }
 
-    /** Inside an input of the node. */
+    /** Disconnects the clients of a service. It is called from within an input of the node. */
     void onServiceUnloading(ServiceId service) {
         InProcessSessions current = sessions;
         if (current != null) {
@@ -92,7 +96,7 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
         }
     }
 
-    /** The process is gone. */
+    /** Disconnects all clients because the node's process has exited. */
     void onGone() {
         isReady = false;
         sessions = null;
@@ -108,14 +112,14 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
         }
     }
 
-    /** Whether clients may come. */
+    /** Returns whether the node accepts clients. */
     boolean isReady() {
         return isReady;
     }
 
-    // ---- clients that are behind
+    // ---- Clients that fall behind
 
-    /** A client has that much waiting: little concerns nobody else. */
+    /** Starts pacing the senders if a client's backlog is large. A small backlog does not affect other clients. */
     void onUnread(long bytes) {
         if (!isPacing && bytes > PACED_BYTES) {
             isPacing = true;
@@ -147,7 +151,7 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
         }
     }
 
-    // ---- what clients do
+    // ---- Client operations
 
     @Override
     public Scheduling scheduling() {
@@ -158,15 +162,15 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
     public ServiceConnection connect(Service service) {
         String name = "node " + Integer.toUnsignedString(node.nodeId());
         if (!node.isRunning()) {
-            throw new ClusterUnavailableException(name + " does not run");
+            throw new ClusterUnavailableException(name + " is not running");
         }
         long end = threads.nanoTime() + patienceNanos;
         while (!isReady || node.isPaused()) {
             if (!node.isRunning()) {
-                throw new ClusterUnavailableException(name + " does not run any more");
+                throw new ClusterUnavailableException(name + " is no longer running");
             }
             if (threads.nanoTime() >= end) {
-                throw new ClusterUnavailableException(name + " does not serve '" + service + "' yet");
+                throw new ClusterUnavailableException(name + " does not provide service '" + service + "' yet");
             }
             threads.pause(CONNECT_PAUSE_NANOS);
         }
@@ -176,7 +180,8 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
     private SimulatedConnection opened(ServiceId service, String name) {
         InProcessSessions current = sessions;
         if (current == null || !current.isLoaded(service)) {
-            throw new ClusterUnavailableException(name + " does not serve '" + service.shortName() + "' now");
+            throw new ClusterUnavailableException(
+                    name + " does not currently provide service '" + service.shortName() + "'");
         }
         SimulatedConnection connection = new SimulatedConnection(this, threads, service, ++connected);
         open.add(connection);
@@ -184,7 +189,7 @@ final class NodeClients implements Endpoint, ReadingPace.Readers {
         return connection;
     }
 
-    /** Has the node look at its requests, soon. */
+    /** Schedules the node to serve the connection's requests after a short delay. */
     void call(SimulatedConnection connection) {
         if (called.add(connection)) {
             schedule(connection, MIN_DELAY_NANOS + Math.floorMod(random.nextLong(), JITTER_NANOS));

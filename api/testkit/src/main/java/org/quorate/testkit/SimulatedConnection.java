@@ -8,7 +8,10 @@ import org.quorate.posix.Errno;
 import org.quorate.runtime.ipc.InProcessClient;
 import org.quorate.services.framework.ServiceId;
 
-/** A client of one service of a simulated node. Who is behind with its events is held back, as by a real one. */
+/**
+ * A connection to one service of a simulated node. A client that is behind in reading its events is throttled, as on a
+ * real node.
+ */
 final class SimulatedConnection extends InProcessClient implements ServiceConnection {
     private static final int MAX_WAITING = 1024;
 
@@ -21,7 +24,7 @@ final class SimulatedConnection extends InProcessClient implements ServiceConnec
     private boolean isAbandoned;
     private boolean isHeldByFlowControl = true;
     private long eventBytes;
-    /** When it last read an event, or had read all. */
+    /** The time at which the client last read an event or had no unread events. */
     private long readNanos;
 
     SimulatedConnection(NodeClients clients, SimulatedThreads threads, ServiceId service, long number) {
@@ -30,7 +33,7 @@ final class SimulatedConnection extends InProcessClient implements ServiceConnec
         this.threads = threads;
     }
 
-    // ---- the application's side
+    // ---- The application's side
 
     @Override
     public int send(byte[] message, int length) {
@@ -81,9 +84,9 @@ final class SimulatedConnection extends InProcessClient implements ServiceConnec
         clients.disconnect(this);
     }
 
-    // ---- the node's side
+    // ---- The node's side
 
-    /** Takes one request, as an input of the node; returns whether there are more. */
+    /** Processes one request as an input of the node, and returns whether more are waiting. */
     boolean serve() {
         if (!isOpen()) {
             return false;
@@ -128,7 +131,11 @@ final class SimulatedConnection extends InProcessClient implements ServiceConnec
         isHeldByFlowControl = hold;
     }
 
-    /** @param tellNode whether the node lives to hear of it */
+    /**
+     * Ends the connection.
+     *
+     * @param tellNode whether the node is still running and has to be notified
+     */
     void end(boolean tellNode) {
         endSession(tellNode);
         isGone = true;

@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** An executor whose tasks may use the cluster, each in a thread of its own. Its futures wait in virtual time. */
+/**
+ * An executor whose tasks may use the simulated cluster. Each task has its own thread, and its futures wait in virtual
+ * time.
+ */
 final class SimulatedExecutor extends AbstractExecutorService {
     private final SimulatedThreads threads;
     private final String name;
@@ -73,7 +76,7 @@ final class SimulatedExecutor extends AbstractExecutorService {
         isShutdown = true;
     }
 
-    /** Tasks that run go on: nobody interrupts them in virtual time. */
+    /** Shuts down without interrupting the running tasks, because there are no interrupts in virtual time. */
     @Override
     public List<Runnable> shutdownNow() {
         shutdown();

@@ -14,9 +14,9 @@ import org.quorate.client.connection.Scheduling;
 import org.quorate.simulation.SimulatedCluster;
 
 /**
- * Threads of which exactly one runs at a time, in virtual time. It runs until it waits; then another one that can go on is chosen by the seed, and
- * if there is none the cluster goes on to its next event. So a run depends on nothing but its seed, whatever the real threads
- * do.
+ * Schedules threads in virtual time so that exactly one runs at a time. A thread runs until it waits. The seed then
+ * chooses another runnable thread, and if there is none, the cluster advances to its next event. A run therefore
+ * depends only on its seed, regardless of how the real threads are scheduled.
  */
 final class SimulatedThreads implements Scheduling {
     private static final long NEVER = Long.MAX_VALUE;
@@ -26,14 +26,14 @@ final class SimulatedThreads implements Scheduling {
     private final RandomSource random;
     private final List<Waiting> waiting = new ArrayList<>();
     private final List<SimulatedTask> tasks = new ArrayList<>();
-    /** The one thread that runs. */
+    /** The only thread that is currently running. */
     private volatile Thread running = Thread.currentThread();
-    /** Why nothing goes on any more. */
+    /** The reason why the simulation has ended, or {@code null} while it is running. */
     private volatile @Nullable String over;
-    /** Whom somebody outside has interrupted. */
+    /** The name of a thread that was interrupted from outside. */
     private volatile @Nullable String interrupted;
 
-    /** A thread that waits, and what for. */
+    /** A waiting thread and its wakeup condition. */
     private static final class Waiting {
         final Thread thread;
         final BooleanSupplier condition;
@@ -47,19 +47,19 @@ final class SimulatedThreads implements Scheduling {
             this.deadlineNanos = deadlineNanos;
         }
 
-        /** Whether it can go on: also because its time is up. */
+        /** Returns whether the thread can continue, because its condition holds or its deadline has passed. */
         boolean isDue(long nowNanos) {
             held = condition.getAsBoolean();
             return held || nowNanos >= deadlineNanos;
         }
     }
 
-    /** Who waits by means of its own, and where. */
+    /** Describes which thread is blocked outside the simulation, and where. */
     private volatile @Nullable String stall;
 
     private final StallWatch watch = new StallWatch(() -> running, this::onStall, StallWatch.LOOK);
 
-    /** The calling thread is the one that runs, first. */
+    /** Creates the scheduler with the calling thread as the first running thread. */
     SimulatedThreads(SimulatedCluster cluster, RandomSource random) {
         this.cluster = cluster;
         this.random = random;
@@ -73,13 +73,13 @@ final class SimulatedThreads implements Scheduling {
         stuck.interrupt();
     }
 
-    // ---- waiting
+    // ---- Waiting
 
     /**
-     * Lets the others and the cluster go on until the condition holds.
+     * Lets the other threads and the cluster run until the condition holds.
      *
-     * @param nanos of virtual time, at most
-     * @return whether it held in time
+     * @param nanos the maximum virtual time to wait
+     * @return whether the condition held in time
      */
     boolean waitFor(BooleanSupplier condition, long nanos) {
         requireTurn();
@@ -99,7 +99,10 @@ final class SimulatedThreads implements Scheduling {
         return self.held;
     }
 
-    /** An interrupt, of a test that takes too long for instance, is for whoever runs: it ends all. */
+    /**
+     * Blocks until this thread is scheduled. An interrupt, such as one from a test timeout, is left to the running
+     * thread, which ends the simulation.
+     */
     private void awaitTurn(Waiting self) {
         while (true) {
             try {
@@ -111,13 +114,13 @@ final class SimulatedThreads implements Scheduling {
         }
     }
 
-    /** That the calling thread is the one that runs. */
+    /** Checks that the calling thread is the running one. */
     void requireTurn() {
         requireGoingOn();
         if (Thread.currentThread() != running) {
-            throw new IllegalStateException(
-                    "thread '" + Thread.currentThread().getName()
-                            + "' is none of this simulated cluster, in which one thread runs at a time: start it by TestCluster.start, or give the application TestCluster.executor");
+            throw new IllegalStateException("thread '" + Thread.currentThread().getName()
+                    + "' does not belong to this simulated cluster, which runs one thread at a time; start it"
+                    + " with TestCluster.start, or give the application TestCluster.executor");
         }
     }
 
@@ -128,7 +131,7 @@ final class SimulatedThreads implements Scheduling {
         }
     }
 
-    /** Who goes on; the cluster goes on until there is somebody. */
+    /** Chooses the next thread to run, and advances the cluster until there is one. */
     private Waiting next() {
         try {
             return nextDue();
@@ -154,7 +157,7 @@ final class SimulatedThreads implements Scheduling {
                 deadline = Math.min(deadline, one.deadlineNanos);
             }
             if (!cluster.runToNext(() -> interrupted != null || !due().isEmpty(), deadline)) {
-                end("nothing can happen any more: every thread waits for ever, and no node runs");
+                end("deadlock: every thread waits forever, and no node is running");
                 requireGoingOn();
             }
         }
@@ -167,7 +170,7 @@ final class SimulatedThreads implements Scheduling {
         String who = interrupted;
         if (who != null) {
             end("thread '" + who + "' was interrupted at "
-                    + Duration.ofNanos(cluster.nowNanos()) + " of virtual time; waiting are "
+                    + Duration.ofNanos(cluster.nowNanos()) + " of virtual time; waiting threads: "
                     + waiting.stream().map(one -> one.thread.getName()).toList());
             requireGoingOn();
         }
@@ -183,7 +186,7 @@ final class SimulatedThreads implements Scheduling {
         next.turn.release();
     }
 
-    /** Everything that waits ends by an exception, and so does what waits later. */
+    /** Ends the simulation. All current and future waits throw an exception. */
     private void end(String reason) {
         over = reason;
         List<Waiting> all = List.copyOf(waiting);
@@ -191,7 +194,7 @@ final class SimulatedThreads implements Scheduling {
         all.forEach(one -> one.turn.release());
     }
 
-    /** Ends all threads and waits for them. Returns what the application's own ended with. */
+    /** Ends all threads and waits for them. Returns the failures of the application's threads. */
     List<Throwable> close() {
         watch.close();
         end("the simulated cluster has been closed");
@@ -207,14 +210,14 @@ final class SimulatedThreads implements Scheduling {
                 failures.add(failure);
             } else if (task.thread.isAlive()) {
                 failures.add(new IllegalStateException("thread '" + task.thread.getName()
-                        + "' goes on after the end of the simulated cluster; it is at "
+                        + "' is still running after the simulated cluster was closed; it is at "
                         + List.of(task.thread.getStackTrace()).stream().limit(5).toList()));
             }
         }
         return failures;
     }
 
-    // ---- as sessions see it
+    // ---- The scheduler interface that sessions use
 
     @Override
     public long nanoTime() {
@@ -266,7 +269,7 @@ final class SimulatedThreads implements Scheduling {
 
             @Override
             public void signal() {
-                // conditions are looked at whenever a thread waits
+                // The conditions are checked whenever a thread waits.
             }
         };
     }
@@ -291,7 +294,7 @@ final class SimulatedThreads implements Scheduling {
                     work.run();
                 }
             } catch (SimulationOverException e) {
-                // so do all that wait
+                // This is how every waiting thread ends.
             } catch (RuntimeException | Error e) {
                 failure = e;
             } finally {
@@ -306,7 +309,7 @@ final class SimulatedThreads implements Scheduling {
             try {
                 handTo(next());
             } catch (SimulationOverException e) {
-                // and everybody has been told
+                // All threads have already been notified.
             } catch (RuntimeException | Error e) {
                 failure = e;
             }
@@ -336,7 +339,7 @@ final class SimulatedThreads implements Scheduling {
             boolean _ = waitFor(() -> isOver || !isStarted, NEVER);
         }
 
-        /** Whether it is over, and how: what it threw, if it threw something. */
+        /** Returns whether the task has finished. {@link #failure} returns what it threw, if anything. */
         boolean isOver() {
             return isOver;
         }
@@ -371,7 +374,7 @@ final class SimulatedThreads implements Scheduling {
         @Override
         public void unlock() {
             if (owner != Thread.currentThread()) {
-                throw new IllegalMonitorStateException("another thread holds it");
+                throw new IllegalMonitorStateException("the current thread does not hold the lock");
             }
             if (--holds == 0) {
                 owner = null;
@@ -403,7 +406,7 @@ final class SimulatedThreads implements Scheduling {
 
         @Override
         public Condition newCondition() {
-            throw new UnsupportedOperationException("wait by a gate");
+            throw new UnsupportedOperationException("simulated locks have no conditions; use newGate()");
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.quorate.testkit;
 
-/** Ends whatever waits in a simulated cluster that does not go on. */
+/** Aborts every wait in a simulated cluster that has ended. */
 final class SimulationOverException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

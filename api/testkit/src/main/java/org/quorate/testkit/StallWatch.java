@@ -6,10 +6,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Sees when the one thread that runs waits by means that know nothing of virtual time, which would stand still for ever, and says where.
+ * Detects that the running thread is blocked outside the simulation, which would stop virtual time forever, and reports
+ * where.
  */
 final class StallWatch {
-    /** Between two looks: an application may wait for something that really takes its time. */
+    /**
+     * The interval between two checks. It is long because an application may wait for something that takes real time.
+     */
     static final Duration LOOK = Duration.ofSeconds(1);
 
     private static final int MAX_LOOKS = 30;
@@ -20,7 +23,11 @@ final class StallWatch {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("quorate-testkit-watch").unstarted(this::watch);
 
-    /** @param stalled told once, with the reason */
+    /**
+     * Creates the detector.
+     *
+     * @param stalled called once, with the reason
+     */
     StallWatch(Supplier<Thread> running, Consumer<String> stalled, Duration look) {
         this.running = running;
         this.stalled = stalled;
@@ -47,11 +54,11 @@ final class StallWatch {
                 before = stack;
             }
         } catch (InterruptedException e) {
-            return; // the cluster is over
+            return; // The cluster has been closed.
         }
-        stalled.accept(
-                "thread '" + running.get().getName() + "' waits at " + place(before)
-                        + ", where virtual time stands still: wait by TestCluster.await or run, and let others work by TestCluster.start or executor");
+        stalled.accept("thread '" + running.get().getName() + "' is blocked at " + place(before)
+                + ", which stops virtual time; wait with TestCluster.await or run, and run other work"
+                + " with TestCluster.start or executor");
     }
 
     private static boolean isWaiting(Thread thread) {
@@ -61,7 +68,7 @@ final class StallWatch {
         };
     }
 
-    /** Where the application waits: the JDK's own lines say nothing. */
+    /** Returns the stack frame in which the application waits, skipping the JDK's own frames. */
     private static String place(List<StackTraceElement> stack) {
         return stack.stream()
                 .filter(line -> !line.getClassName().startsWith("java.")

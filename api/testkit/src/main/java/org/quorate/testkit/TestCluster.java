@@ -26,22 +26,26 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * A cluster in this process, in virtual time: nodes are the product's own, machines and network are simulated, and applications reach them by
- * the API they use in production. Time goes on only while a thread waits, by a call of the API or of this class; the same seed gives the same
- * run.
+ * A cluster that runs in this process, in virtual time. The nodes run the real protocol code, the machines and the
+ * network are simulated, and applications use the same API as in production. Time advances only while a thread waits in
+ * a call of the API or of this class. The same seed produces the same run.
  *
  * <pre>{@code
  * try (TestCluster nodes = TestCluster.ofNodes(3, 42)) {
  *     nodes.awaitRing();
  *     Cluster cluster = nodes.connect(1);
  *     nodes.partition(List.of(1), List.of(2, 3));
- *     nodes.await("node 1 stands alone", () -> !cluster.quorum().quorate(), Duration.ofSeconds(10));
+ *     nodes.await("node 1 loses quorum", () -> !cluster.quorum().quorate(), Duration.ofSeconds(10));
  * }
  * }</pre>
  *
- * Of the test's threads the one that made the cluster may use it, and those begun by {@link #start} or an {@link #executor}; they run one at a
- * time, and a call by another one says so. Listeners are called as always, by threads of their sessions. Do not wait by other means, such as
- * {@link Thread#sleep}: virtual time stands still meanwhile, and after half a minute the test fails and tells the place. And hold no lock of your own over a call that waits, if a listener takes it too: the listener would have the turn, and never end.
+ * <p>The cluster may be used by the thread that created it, and by threads started with {@link #start} or an
+ * {@link #executor}. These threads run one at a time; a call from any other thread throws an
+ * {@link IllegalStateException}. Listeners are called on the threads of their sessions, as in production.
+ *
+ * <p>Do not wait by other means, such as {@link Thread#sleep}: virtual time stops in the meantime, and after 30 s the
+ * test fails and reports the location. Do not hold one of your own locks during a call that waits if a listener also
+ * takes that lock: the listener would become the running thread and block forever.
  */
 public final class TestCluster implements AutoCloseable {
     private static final Duration RING_PATIENCE = Duration.ofMinutes(2);
@@ -73,18 +77,19 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Nodes 1 to n with one link and every default, all started.
+     * Creates and starts a cluster with the nodes 1 to {@code nodes}, one link and the default configuration.
      *
-     * @param nodes 1..250
+     * @param nodes the number of nodes, 1 to 250
      */
     public static TestCluster ofNodes(int nodes, long seed) {
         return ofConfiguration(ClusterPlan.ofNodes(nodes).corosyncConf(), seed);
     }
 
     /**
-     * The nodes of a corosync.conf, all started: every option counts.
+     * Creates and starts the nodes of a corosync.conf. Every option in it takes effect.
      *
-     * @throws IllegalArgumentException if the file is refused; says why
+     * @param corosyncConf the content of the file
+     * @throws IllegalArgumentException if the configuration is rejected; the message gives the reason
      */
     public static TestCluster ofConfiguration(String corosyncConf, long seed) {
         try {
@@ -94,11 +99,11 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Tells each node's clients what becomes of it. */
+    /** Forwards each node's lifecycle events to its clients. */
     private final class Watch implements Observer {
         @Override
         public void onStart(SimulatedNode node) {
-            of(node.nodeId()).onGone(); // if it ended in this very moment
+            of(node.nodeId()).onGone(); // The previous process may have exited at this same instant.
         }
 
         @Override
@@ -132,38 +137,46 @@ public final class TestCluster implements AutoCloseable {
         return cluster.node(nodeId);
     }
 
-    /** What this run came from. */
+    /** Returns the seed of this run. */
     public long seed() {
         return cluster.seed();
     }
 
-    /** Ids of all nodes, in the order of the configuration. */
+    /** Returns the IDs of all nodes, in configuration order. */
     public List<Integer> nodeIds() {
         return List.copyOf(clients.keySet());
     }
 
-    // ---- applications
+    // ---- Applications
 
     /**
-     * Connects to a node as an application on it does; each connection has a process id of its own.
+     * Connects to a node like an application that runs on it. Each connection has its own process ID.
      *
-     * @throws org.quorate.client.ClusterUnavailableException if the node does not run
+     * @throws org.quorate.client.ClusterUnavailableException if the node is not running
+     * @throws IllegalArgumentException if the cluster has no such node
      */
     public Cluster connect(int nodeId) {
         return connect(nodeId, ConnectOptions.DEFAULT);
     }
 
-    /** As {@link #connect(int)}; the connect timeout is always that of {@link ConnectOptions#DEFAULT}, in virtual time as all others. */
+    /**
+     * Connects like {@link #connect(int)}, with options. The connect timeout is always that of
+     * {@link ConnectOptions#DEFAULT}. All timeouts are in virtual time.
+     */
     public Cluster connect(int nodeId, ConnectOptions options) {
-        // this process's own would differ from run to run
+        // The real process ID would differ from run to run.
         ConnectOptions same = options.pid() == ConnectOptions.DEFAULT.pid() ? options.withPid(++pids) : options;
         return new ConnectedCluster(of(nodeId), same);
     }
 
-    /** Begins a thread of the application. What it throws fails the test, in {@link #close} at the latest. */
+    /**
+     * Starts an application thread. If it throws, the test fails, at the latest in {@link #close}.
+     *
+     * @throws IllegalArgumentException if a thread with this name has already been started
+     */
     public void start(String name, Runnable work) {
         if (applications.containsKey(name)) {
-            throw new IllegalArgumentException("there is a thread '" + name + "' already");
+            throw new IllegalArgumentException("a thread named '" + name + "' already exists");
         }
         SimulatedThreads.SimulatedTask task = threads.newTask(name, work);
         applications.put(name, task);
@@ -171,9 +184,12 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until a thread has ended.
+     * Waits until an application thread has finished.
      *
-     * @throws ClusterTimeoutException if it has not in time
+     * @param patience the maximum virtual time to wait
+     * @throws ClusterTimeoutException if the thread does not finish in time
+     * @throws IllegalArgumentException if there is no thread with this name
+     * @throws AssertionError if the thread threw an exception
      */
     public void awaitEnd(String name, Duration patience) {
         SimulatedThreads.SimulatedTask task = applications.get(name);
@@ -188,46 +204,48 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * An executor for applications that are given one: each task has a thread of its own and may use the cluster; its futures wait in virtual
-     * time. What a task throws is its future's; of one that was given to {@code execute} it fails the test, in {@link #close}.
+     * Returns an executor for applications that need one. Each task runs on its own thread and may use the cluster, and
+     * the futures wait in virtual time. An exception from a submitted task is reported by its future. An exception from
+     * a task passed to {@code execute} fails the test in {@link #close}.
      */
     public ExecutorService executor(String name) {
         return new SimulatedExecutor(threads, name);
     }
 
-    // ---- time
+    // ---- Time
 
-    /** Virtual time since the beginning. */
+    /** Returns the virtual time since the cluster was created. */
     public Duration now() {
         return Duration.ofNanos(cluster.nowNanos());
     }
 
-    /** Lets time pass. */
+    /** Lets the given amount of virtual time pass. */
     public void run(Duration time) {
         boolean _ = threads.waitFor(() -> false, time.toNanos());
     }
 
     /**
-     * Lets time pass until the condition holds, which is looked at every 10 ms and may ask the cluster something.
+     * Lets virtual time pass until the condition holds. The condition is checked every 10 ms and may query the cluster.
      *
-     * @param what for the exception
-     * @throws ClusterTimeoutException if it does not in time
+     * @param what a description of the condition, for the exception's message
+     * @param patience the maximum virtual time to wait
+     * @throws ClusterTimeoutException if the condition does not hold in time
      */
     public void await(String what, BooleanSupplier condition, Duration patience) {
         Duration end = now().plus(patience);
         while (!condition.getAsBoolean()) {
             if (now().compareTo(end) >= 0) {
-                throw new ClusterTimeoutException(
-                        what + ": not within " + patience + " of virtual time, by " + now() + " of seed " + seed());
+                throw new ClusterTimeoutException(what + ": timed out after " + patience + " of virtual time, at "
+                        + now() + " with seed " + seed());
             }
             run(LOOK);
         }
     }
 
     /**
-     * Waits until all nodes that run are in one ring, and it is quorate.
+     * Waits until all running nodes are in one quorate ring.
      *
-     * @throws ClusterTimeoutException if they are not after two minutes
+     * @throws ClusterTimeoutException if that does not happen within two minutes of virtual time
      */
     public void awaitRing() {
         List<SimulatedNode> running =
@@ -250,9 +268,12 @@ public final class TestCluster implements AutoCloseable {
                         .equals(all.stream().map(SimulatedNode::nodeId).collect(Collectors.toSet()));
     }
 
-    // ---- faults
+    // ---- Faults
 
-    /** Cuts the network so that only nodes of one group reach each other; a node in no group is alone. */
+    /**
+     * Partitions the network so that only nodes in the same group can reach each other. A node that is in no group is
+     * isolated.
+     */
     @SafeVarargs
     public final void partition(List<Integer>... groups) {
         threads.requireTurn();
@@ -264,18 +285,18 @@ public final class TestCluster implements AutoCloseable {
         cluster.partition(all);
     }
 
-    /** Every node reaches every other again. */
+    /** Removes the partitions, so that all nodes can reach each other again. */
     public void heal() {
         threads.requireTurn();
         cluster.heal();
     }
 
     /**
-     * What the network does to each datagram from now on.
+     * Sets the network faults that apply to every datagram from now on.
      *
-     * @param loss 0..1
-     * @param delay of each
-     * @param jitter added to the delay, up to this
+     * @param loss the probability that a datagram is lost, 0 to 1
+     * @param delay the delay of each datagram
+     * @param jitter the maximum random addition to the delay
      */
     public void network(double loss, Duration delay, Duration jitter) {
         threads.requireTurn();
@@ -284,13 +305,13 @@ public final class TestCluster implements AutoCloseable {
                 faults -> faults.withLoss(loss).withDelay(delay.toNanos(), jitter.toNanos()));
     }
 
-    /** The machine dies at once. Its connections are lost. */
+    /** Crashes the node's machine immediately. The connections to the node are lost. */
     public void crash(int nodeId) {
         stopWhenResumed.remove(nodeId);
         machine(nodeId).crash();
     }
 
-    /** The node leaves in order, and ends; one that stands still once it is resumed. */
+    /** Makes the node leave the ring cleanly and exit. A paused node does so when it is resumed. */
     public void stop(int nodeId) {
         SimulatedNode machine = machine(nodeId);
         if (machine.isPaused()) {
@@ -301,20 +322,23 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a node that does not run.
+     * Starts a node that is not running.
      *
-     * @throws IllegalStateException if it runs
+     * @throws IllegalStateException if the node is running
      */
     public void restart(int nodeId) {
         machine(nodeId).start();
     }
 
-    /** The node stands still: SIGSTOP, or a virtual machine that is moved. Calls to it wait; connecting does for 10 s. */
+    /**
+     * Pauses the node, as SIGSTOP or the migration of a virtual machine would. Calls to the node block, and connecting
+     * to it blocks for up to 10 s.
+     */
     public void pause(int nodeId) {
         machine(nodeId).pause();
     }
 
-    /** The node goes on. */
+    /** Resumes a paused node. */
     public void resume(int nodeId) {
         machine(nodeId).resume();
         if (stopWhenResumed.remove(nodeId)) {
@@ -322,18 +346,18 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Whether the node's process lives. */
+    /** Returns whether the node's process exists. */
     public boolean isRunning(int nodeId) {
         return machine(nodeId).isRunning();
     }
 
-    /** A number of everything the nodes did so far: equal for runs of the same seed. */
+    /** Returns a hash of everything that the nodes have done so far. It is equal for runs with the same seed. */
     public long fingerprint() {
         return cluster.fingerprint();
     }
 
     /**
-     * Ends all threads of sessions and of the application.
+     * Ends all threads of the sessions and of the application.
      *
      * @throws AssertionError if one of them failed
      */

@@ -1,6 +1,7 @@
 /**
- * A whole cluster in one test, in virtual time: what an application does when nodes die and networks part. Begin with {@link
- * org.quorate.testkit.ClusterTest} or, without JUnit, {@link org.quorate.testkit.TestCluster}.
+ * Runs a whole cluster inside one test, in virtual time, to show how an application behaves when nodes crash and the
+ * network partitions. Start with {@link org.quorate.testkit.ClusterTest} or, without JUnit, with
+ * {@link org.quorate.testkit.TestCluster}.
  */
 @NullMarked
 package org.quorate.testkit;

@@ -49,7 +49,9 @@ class ClusterLockTest {
             held.onLost(() -> told.add("lost"));
             assertThatThrownBy(() -> second.acquire(PATIENCE))
                     .isInstanceOf(ClusterTimeoutException.class)
-                    .hasMessage("lock 'backup': given up before it was granted; 1:1001 has it, token " + held.token());
+                    .hasMessage(
+                            "lock 'backup': timed out before the lock was granted; the lock is held by 1:1001 with token "
+                                    + held.token());
             assertThatThrownBy(() -> first.acquire(PATIENCE)).isInstanceOf(ClusterTimeoutException.class);
             assertThat(held.isHeld()).isTrue();
 
@@ -68,7 +70,10 @@ class ClusterLockTest {
         }
     }
 
-    /** A process that stands still beside the holder says nothing, but the holder's own node does. */
+    /**
+     * A stalled process in the holder's partition reports nothing, but the holder's own node reports the loss of
+     * quorum.
+     */
     @Test
     void whoIsCutOffTogetherWithASilentMemberHasLostIt() {
         try (TestCluster nodes = TestCluster.ofNodes(5, 1)) {
@@ -91,8 +96,9 @@ class ClusterLockTest {
     }
 
     /**
-     * The node goes from one quorate ring straight into another, and the silent member keeps the others from telling it what they did. If
-     * a crash interrupts the merge, no event of the node even says that anybody had left.
+     * The node goes from one quorate ring straight into another, and the stalled member prevents the others from
+     * sending it their state. If a crash interrupts the merge, no event of the node even reports that any node had
+     * left.
      */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -260,7 +266,7 @@ class ClusterLockTest {
                             admitted[0] += gate.admits(grant.token()) ? 1 : 0;
                             nodes.run(Duration.ofMillis(50));
                         } catch (ClusterTimeoutException e) {
-                            // the next try
+                            // The loop tries again.
                         }
                     }
                     nodes.await("a leader", () -> election.now().leader().isPresent(), MINUTE);

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.client.micrometer.ClusterMetrics;
 
-/** The binder of the client, on a simulated cluster. */
+/** Tests the client's Micrometer binder on a simulated cluster. */
 class ClusterMetricsTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
 

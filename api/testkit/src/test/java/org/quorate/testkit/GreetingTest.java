@@ -11,7 +11,7 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 
-/** The least a test of an application is: docs/java/java-api.md shows it. */
+/** A minimal application test, which docs/java/java-api.md shows. */
 class GreetingTest {
     private final List<String> heard = new ArrayList<>();
 

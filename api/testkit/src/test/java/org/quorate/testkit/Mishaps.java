@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 
-/** What happens to the nodes of a cluster, at random: they are parted, die, stand still, come back. In the end all are well. */
+/**
+ * Injects random faults into a cluster: nodes are partitioned, crash, pause and restart. At the end all nodes are
+ * healthy.
+ */
 final class Mishaps {
-    /** How many seeds, {@code -Dquorate.mishaps=100} for more than the few of every day. */
+    /** The number of seeds. Set {@code -Dquorate.mishaps=100} to run more than the default. */
     private static final int SEEDS = Integer.getInteger("quorate.mishaps", 2);
 
     private Mishaps() {}

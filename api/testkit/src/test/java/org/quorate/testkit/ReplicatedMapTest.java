@@ -49,8 +49,8 @@ class ReplicatedMapTest {
             nodes.partition(List.of(1), List.of(2, 3));
             assertThatThrownBy(() -> first.put("colour", bytes("red"), PATIENCE))
                     .isInstanceOf(ClusterTimeoutException.class)
-                    .hasMessage("map 'settings': given up before all members confirmed the operation; "
-                            + "this part of the cluster has no quorum");
+                    .hasMessage("map 'settings': timed out before all members confirmed the operation; "
+                            + "this partition has no quorum");
             second.put("shape", bytes("round"), PATIENCE);
             assertThat(third.remove("colour", PATIENCE)).isTrue();
             assertThat(third.remove("colour", PATIENCE)).isFalse();
@@ -66,7 +66,7 @@ class ReplicatedMapTest {
         }
     }
 
-    /** Node 1 is cut off at one moment after another of a change, at first before anybody else has received it. */
+    /** Node 1 is partitioned at each successive moment of a change, starting before any other node has received it. */
     @Test
     void aMemberThatIsCutOffShowsNoChangeThatIsLost() {
         int lost = 0;
@@ -127,7 +127,7 @@ class ReplicatedMapTest {
         }
     }
 
-    /** It may be on its way still; what is asked for later comes after it. */
+    /** A change that timed out may still be in flight, and a later request is ordered after it. */
     @Test
     void aChangeThatWasGivenUpIsDecidedWhenTheNextOneIs() {
         try (TestCluster nodes = TestCluster.ofNodes(3, 1)) {
@@ -142,7 +142,10 @@ class ReplicatedMapTest {
         }
     }
 
-    /** Every change that returned is there at the end, and a counter that all raise at once has missed none and counted none twice. */
+    /**
+     * Every change that returned is present at the end, and a counter that all members increment concurrently has
+     * neither lost nor duplicated an increment.
+     */
     @ParameterizedTest
     @MethodSource("org.quorate.testkit.Mishaps#seeds")
     void nothingIsLostOrDoneTwiceWhateverHappensToTheNodes(long seed) {
@@ -164,7 +167,7 @@ class ReplicatedMapTest {
                             map.put(key, bytes(value), PATIENCE);
                             kept.put(key, value);
                         } catch (ClusterTimeoutException e) {
-                            kept.remove(key); // the old value or the new one
+                            kept.remove(key); // The read may return the old value or the new one.
                         }
                         count(map, counted);
                         nodes.run(Duration.ofMillis(20));
@@ -186,7 +189,9 @@ class ReplicatedMapTest {
         }
     }
 
-    /** Adds one; {@code counted} has how often that succeeded, and how often nobody knows. */
+    /**
+     * Increments the counter. {@code counted} records how often that succeeded and how often the outcome is unknown.
+     */
     private static void count(ReplicatedMap map, int[] counted) {
         try {
             boolean done = false;

@@ -10,7 +10,10 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 
-/** Members that send as fast as they can, and one that reads more slowly: it is never far behind, and nobody is lost. */
+/**
+ * Members send as fast as they can while one reads more slowly. The slow reader never falls far behind, and no member
+ * is disconnected.
+ */
 class SlowReaderTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int SIZE = 10_000;
@@ -19,7 +22,7 @@ class SlowReaderTest {
 
     private final TestCluster nodes = TestCluster.ofNodes(3, 21);
 
-    /** Takes its time for each message. */
+    /** Spends a fixed time on each message. */
     private final class Reader implements GroupListener {
         final Duration work;
         int heard;
@@ -70,7 +73,7 @@ class SlowReaderTest {
                 nodes.run(Duration.ofSeconds(1));
                 assertThat((long) (fast.heard - slow.heard) * SIZE).isLessThan(8 * MIB);
             }
-            // it reads as fast as it can all the time, and is not kept from sending
+            // The slow member reads at its full speed throughout, and it is not prevented from sending.
             assertThat(slow.heard).isGreaterThan(2000);
             assertThat(slow.heardOfOwnNode).isBetween(slow.heard / 5, slow.heard * 4 / 5);
             assertThat(slow.lost + fast.lost).isZero();

@@ -33,7 +33,7 @@ import org.quorate.config.cmap.CmapValue;
 class TestClusterTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** What a member of a group is told. */
+    /** Records the events that a group member receives. */
     private static class Told implements GroupListener {
         final List<String> lines = new ArrayList<>();
 
@@ -54,7 +54,10 @@ class TestClusterTest {
         }
     }
 
-    /** Three applications with a thread each, a partition in the middle: all that they are told, in order of time. */
+    /**
+     * Runs three applications with one thread each and a partition halfway through. Returns all their events in
+     * chronological order.
+     */
     private static List<String> story(long seed) {
         List<Told> told = new ArrayList<>();
         List<String> end = new ArrayList<>();
@@ -137,7 +140,7 @@ class TestClusterTest {
             assertThatThrownBy(() -> group.send(new byte[1])).isInstanceOf(ClusterUnavailableException.class);
             assertThatThrownBy(() -> nodes.connect(3))
                     .isInstanceOf(ClusterUnavailableException.class)
-                    .hasMessage("node 3 does not run");
+                    .hasMessage("node 3 is not running");
             nodes.await("the others", () -> observing.members().size() == 1, MINUTE);
             nodes.restart(3);
             nodes.awaitRing();
@@ -278,7 +281,7 @@ class TestClusterTest {
         }
     }
 
-    /** As the time limit of a test does. */
+    /** A test timeout interrupts in the same way. */
     @Test
     void anInterruptEndsWhatWouldWaitForEver() {
         TestCluster nodes = TestCluster.ofNodes(2, 13);
@@ -319,10 +322,10 @@ class TestClusterTest {
             assertThatThrownBy(
                             () -> CompletableFuture.supplyAsync(cluster::quorum).get())
                     .isInstanceOf(ExecutionException.class)
-                    .hasMessageContaining("is none of this simulated cluster");
+                    .hasMessageContaining("does not belong to this simulated cluster");
             assertThatThrownBy(() ->
                             CompletableFuture.runAsync(() -> nodes.crash(1)).get())
-                    .hasMessageContaining("is none of this simulated cluster");
+                    .hasMessageContaining("does not belong to this simulated cluster");
         }
     }
 
@@ -401,7 +404,7 @@ class TestClusterTest {
         });
         StallWatch watch = new StallWatch(() -> waiting, told::complete, Duration.ofMillis(1));
         watch.start();
-        assertThat(told.get()).contains("waits at " + getClass().getName(), "virtual time stands still");
+        assertThat(told.get()).contains("is blocked at " + getClass().getName(), "which stops virtual time");
         waiting.interrupt();
     }
 }
