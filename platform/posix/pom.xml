@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-posix</artifactId>
   <name>Quorate posix</name>
-  <description>Every native call.</description>
+  <description>All of Quorate's native calls.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
   </dependencies>

@@ -1,8 +1,8 @@
-/** Every native call of the product, over java.lang.foreign. */
+/** Contains all of Quorate's native calls, which use java.lang.foreign. */
 module org.quorate.posix {
     requires static transitive org.jspecify;
     requires transitive org.quorate.base;
-    requires jdk.unsupported; // sun.misc.Signal
+    requires jdk.unsupported; // This is needed for sun.misc.Signal.
 
     exports org.quorate.posix;
     exports org.quorate.posix.event;

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Linux error numbers (the same on x86-64 and aarch64), their names and the C library's English texts. */
+/**
+ * Defines the Linux error numbers, which are the same on x86-64 and aarch64, and looks up their names and the C
+ * library's English texts.
+ */
 public final class Errno {
     public static final int EPERM = 1;
     public static final int ENOENT = 2;
@@ -55,20 +58,23 @@ public final class Errno {
     public static final int EHOSTUNREACH = 113;
     public static final int ESTALE = 116;
 
-    // The _np functions do not translate: the virtual machine sets the locale, the original programs do not.
+    // The _np functions do not translate. That matters because the JVM sets the locale, whereas corosync and its tools
+    // do not.
     private static final Optional<MethodHandle> DESCRIPTION = Libc.optional("strerrordesc_np", ADDRESS, JAVA_INT);
     private static final Optional<MethodHandle> NAME = Libc.optional("strerrorname_np", ADDRESS, JAVA_INT);
     private static final MethodHandle STRERROR = Libc.function("strerror", ADDRESS, JAVA_INT);
 
     private Errno() {}
 
-    /** For example {@code "EMSGSIZE"}; a number nobody knows is {@code "errno 4711"}. */
+    /**
+     * Returns the symbolic name, such as {@code "EMSGSIZE"}, or a text like {@code "errno 4711"} for an unknown number.
+     */
     public static String name(int errno) {
         String name = NAME.isPresent() ? string(NAME.get(), errno) : null;
         return name != null ? name : "errno " + errno;
     }
 
-    /** The text strerror() gives in the C locale, for example {@code "Message too long"}. */
+    /** Returns the text of strerror() in the C locale, such as {@code "Message too long"}. */
     public static String text(int errno) {
         String text = string(DESCRIPTION.orElse(STRERROR), errno);
         return text != null ? text : "Unknown error " + errno;

@@ -2,11 +2,18 @@ package org.quorate.posix;
 
 import java.io.IOException;
 
-/** A system call failed. The message reads {@code "bind 10.0.0.1:5405: Cannot assign requested address (99)"}. */
+/**
+ * Thrown when a system call fails. The message has the form {@code "bind 10.0.0.1:5405: Cannot assign requested address
+ * (99)"}.
+ */
 public final class PosixException extends IOException {
     private final int errno;
 
-    /** @param what the call and what it was about, for a person */
+    /**
+     * Creates an exception.
+     *
+     * @param what a human-readable description of the call and its target
+     */
     public PosixException(String what, int errno) {
         super(what + ": " + Errno.text(errno) + " (" + errno + ")");
         this.errno = errno;
@@ -16,7 +23,7 @@ public final class PosixException extends IOException {
         return errno;
     }
 
-    /** The error's text alone, as the original programs print it. */
+    /** Returns only the text of the error number, as corosync and its tools print it. */
     public String errnoText() {
         return Errno.text(errno);
     }

@@ -1,4 +1,4 @@
-/** Every native call of the product, over java.lang.foreign. */
+/** Contains all of Quorate's native calls, which use java.lang.foreign. */
 @NullMarked
 package org.quorate.posix;
 

@@ -12,7 +12,7 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
-/** Calls every kind of file descriptor shares. */
+/** Wraps the system calls that are common to file descriptors and sockets of all kinds. */
 public final class Descriptor {
     private static final MethodHandle CLOSE = Libc.function("close", JAVA_INT, JAVA_INT);
     private static final MethodHandle SOCKET = Libc.function("socket", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT);
@@ -26,7 +26,7 @@ public final class Descriptor {
 
     private Descriptor() {}
 
-    /** Closes; an error of close() leaves nothing to be done and is ignored. */
+    /** Closes the descriptor. An error from close() is ignored, because nothing can be done about it. */
     public static void close(int fd) {
         try {
             int ignored = (int) CLOSE.invokeExact(CallState.ofThread().segment(), fd);
@@ -35,7 +35,7 @@ public final class Descriptor {
         }
     }
 
-    /** A close-on-exec socket. */
+    /** Creates a close-on-exec socket. */
     public static int socket(int family, int type, int protocol) throws PosixException {
         CallState state = CallState.ofThread();
         int fd;
@@ -50,7 +50,7 @@ public final class Descriptor {
         return fd;
     }
 
-    /** Returns 0 or the error number. */
+    /** Binds a socket. Returns 0 or the error number. */
     public static int bind(int fd, MemorySegment address, int length) {
         CallState state = CallState.ofThread();
         try {
@@ -60,7 +60,7 @@ public final class Descriptor {
         }
     }
 
-    /** Returns 0 or the error number. */
+    /** Sets an integer option. Returns 0 or the error number. */
     public static int trySetOption(int fd, int level, int option, int value) {
         try (Arena arena = Arena.ofConfined()) {
             return trySetOption(fd, level, option, arena.allocateFrom(JAVA_INT, value));

@@ -1,4 +1,4 @@
-/** What all kinds of file descriptors have in common. */
+/** Provides the operations that are common to all kinds of file descriptors. */
 @NullMarked
 package org.quorate.posix.descriptor;
 

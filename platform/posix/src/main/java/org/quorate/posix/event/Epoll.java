@@ -16,21 +16,24 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * Waits for file descriptors. Belongs to one thread; only {@link EventFd#signal} of a registered eventfd may wake it from
- * another. Nothing is allocated in {@link #await} and the accessors of its result.
+ * Waits for file descriptors with epoll. An instance is confined to one thread; another thread can wake it only through
+ * {@link EventFd#signal} on a registered eventfd. {@link #await} and the accessors for its result do not allocate.
  */
 public final class Epoll implements AutoCloseable {
     /** Data can be read. */
     public static final int IN = 0x001;
     /** Data can be written. */
     public static final int OUT = 0x004;
-    /** An error is pending; always reported. For a UDP socket: its error queue is not empty. */
+    /**
+     * An error is pending, which for a UDP socket means that its error queue is not empty. This condition is always
+     * reported.
+     */
     public static final int ERR = 0x008;
-    /** The peer is gone; always reported. */
+    /** The peer has disconnected. This condition is always reported. */
     public static final int HUP = 0x010;
-    /** The peer closed its sending half. */
+    /** The peer has shut down its sending side. */
     public static final int RDHUP = 0x2000;
-    /** Report changes only. */
+    /** Selects edge-triggered notification. */
     public static final int EDGE = 1 << 31;
 
     private static final MethodHandle EPOLL_CREATE1 = Libc.function("epoll_create1", JAVA_INT, JAVA_INT);
@@ -38,7 +41,7 @@ public final class Epoll implements AutoCloseable {
             Libc.function("epoll_ctl", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS);
     private static final MethodHandle EPOLL_WAIT =
             Libc.function("epoll_wait", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
-    // Nanosecond timeouts: glibc 2.35 and Linux 5.11. Without them milliseconds, rounded up.
+    // Nanosecond timeouts need glibc 2.35 and Linux 5.11. Without them, timeouts are rounded up to milliseconds.
     private static final boolean HAS_PWAIT2;
     private static final MethodHandle EPOLL_PWAIT2;
 
@@ -53,7 +56,7 @@ public final class Epoll implements AutoCloseable {
     private static final int CTL_DEL = 2;
     private static final int CTL_MOD = 3;
 
-    // struct epoll_event is packed on x86-64 only
+    // The struct epoll_event is packed only on x86-64.
     private static final boolean PACKED = System.getProperty("os.arch").equals("amd64");
     private static final int EVENT_BYTES = PACKED ? 12 : 16;
     private static final int DATA_OFFSET = PACKED ? 4 : 8;
@@ -68,7 +71,12 @@ public final class Epoll implements AutoCloseable {
     private boolean nanosecondTimeouts = HAS_PWAIT2;
     private int ready;
 
-    /** @param maxEvents most descriptors one {@link #await} reports; the others are reported by the next */
+    /**
+     * Creates an epoll set.
+     *
+     * @param maxEvents the maximum number of descriptors that one {@link #await} reports; the next call reports the
+     *     rest
+     */
     public Epoll(int maxEvents) throws PosixException {
         this.maxEvents = maxEvents;
         this.events = arena.allocate((long) EVENT_BYTES * maxEvents, 8);
@@ -82,7 +90,11 @@ public final class Epoll implements AutoCloseable {
         }
     }
 
-    /** @param data given back by {@link #data} when the descriptor is ready */
+    /**
+     * Registers a descriptor.
+     *
+     * @param data the value that {@link #data} returns when the descriptor is ready
+     */
     public void add(int descriptor, int interest, long data) throws PosixException {
         control("epoll_ctl add", CTL_ADD, descriptor, interest, data);
     }
@@ -91,16 +103,16 @@ public final class Epoll implements AutoCloseable {
         control("epoll_ctl modify", CTL_MOD, descriptor, interest, data);
     }
 
-    /** Must come before the descriptor is closed. */
+    /** Unregisters a descriptor. This must be done before the descriptor is closed. */
     public void remove(int descriptor) throws PosixException {
         control("epoll_ctl remove", CTL_DEL, descriptor, 0, 0);
     }
 
     /**
-     * Waits until a descriptor is ready or the time is over.
+     * Waits until a descriptor is ready or the timeout expires.
      *
-     * @param timeoutNanos 0 polls, negative waits without limit
-     * @return how many are ready, 0 after the timeout or an interrupting signal
+     * @param timeoutNanos the timeout; 0 polls, and a negative value waits indefinitely
+     * @return the number of ready descriptors, or 0 after the timeout or an interrupting signal
      */
     public int await(long timeoutNanos) throws PosixException {
         int result = nanosecondTimeouts && timeoutNanos != 0 ? waitNanos(timeoutNanos) : waitMillis(timeoutNanos);
@@ -144,15 +156,15 @@ public final class Epoll implements AutoCloseable {
     }
 
     /**
-     * What the descriptor was registered with.
+     * Returns the value with which a ready descriptor was registered.
      *
-     * @param index 0 to the result of {@link #await} - 1
+     * @param index from 0 to one less than the result of {@link #await}
      */
     public long data(int index) {
         return events.get(JAVA_LONG_UNALIGNED, checked(index) + DATA_OFFSET);
     }
 
-    /** The conditions that hold, a set of the constants above. */
+    /** Returns the conditions of a ready descriptor, as a bit set of this class's constants. */
     public int conditions(int index) {
         return events.get(JAVA_INT_UNALIGNED, checked(index));
     }

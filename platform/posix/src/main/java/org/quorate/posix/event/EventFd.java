@@ -15,7 +15,7 @@ import org.quorate.posix.libc.Libc;
 /** A counter that wakes an {@link Epoll} from any thread. */
 public final class EventFd implements AutoCloseable {
     private static final MethodHandle EVENTFD = Libc.function("eventfd", JAVA_INT, JAVA_INT, JAVA_INT);
-    // Non-blocking, a few hundred nanoseconds: see Libc about critical calls.
+    // These calls do not block and take a few hundred nanoseconds. Libc explains the use of critical calls.
     private static final MethodHandle EVENTFD_WRITE = Libc.quick("eventfd_write", JAVA_INT, JAVA_INT, JAVA_LONG);
     private static final MethodHandle EVENTFD_READ = Libc.quick("eventfd_read", JAVA_INT, JAVA_INT, ADDRESS);
     private static final int CLOEXEC_NONBLOCK = 0x80000 | 0x800;
@@ -36,14 +36,14 @@ public final class EventFd implements AutoCloseable {
         }
     }
 
-    /** For {@link Epoll#add}. */
+    /** Returns the descriptor for {@link Epoll#add}. */
     public int fd() {
         return fd;
     }
 
-    /** Adds 1; from any thread, never blocks. */
+    /** Adds 1 to the counter. Any thread may call this, and it never blocks. */
     public void signal() {
-        // The one error there can be is a full counter, which wakes just as well.
+        // The only possible error is a full counter, which wakes the waiter too.
         try {
             int ignored = (int) EVENTFD_WRITE.invokeExact(CallState.ofThread().segment(), fd, 1L);
         } catch (Throwable thrown) {
@@ -51,7 +51,9 @@ public final class EventFd implements AutoCloseable {
         }
     }
 
-    /** Reads and zeroes the counter; 0 if nobody signalled. The owner's thread only. */
+    /**
+     * Reads and resets the counter, and returns 0 if it has not been signaled. Only the owner's thread may call this.
+     */
     public long drain() {
         try {
             int result = (int) EVENTFD_READ.invokeExact(CallState.ofThread().segment(), fd, counter);
@@ -61,7 +63,7 @@ public final class EventFd implements AutoCloseable {
         }
     }
 
-    /** No thread may signal any more. */
+    /** Closes the descriptor. No thread may call {@link #signal} afterwards. */
     @Override
     public void close() {
         Descriptor.close(fd);

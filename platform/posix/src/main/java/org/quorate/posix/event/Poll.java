@@ -13,7 +13,10 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Waits for one or two descriptors now and then, where an epoll set would be too much. The conditions are {@link Epoll}'s. */
+/**
+ * Waits for one or two descriptors with poll(2), for occasional waits that do not justify an epoll set. The conditions
+ * are the constants of {@link Epoll}.
+ */
 public final class Poll {
     private static final MethodHandle POLL = Libc.function("poll", JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT);
     private static final int ENTRY = 8;
@@ -27,17 +30,17 @@ public final class Poll {
     /**
      * Waits for one descriptor.
      *
-     * @param millis 0 looks only, negative waits without limit
-     * @return the conditions that hold; 0 after the timeout or a signal
+     * @param millis the timeout; 0 does not wait, and a negative value waits indefinitely
+     * @return the conditions that hold, or 0 after the timeout or a signal
      */
     public static int await(int fd, int interest, int millis) throws PosixException {
         return (int) await(fd, interest, -1, 0, millis);
     }
 
     /**
-     * Waits for either of two.
+     * Waits for either of two descriptors.
      *
-     * @return the conditions of the first in the low 16 bits, of the second in the next 16
+     * @return the conditions of the first in the low 16 bits, and those of the second in the next 16 bits
      */
     public static long await(int first, int firstInterest, int second, int secondInterest, int millis)
             throws PosixException {

@@ -1,6 +1,6 @@
 package org.quorate.posix.event;
 
-/** The signals a daemon reacts to (spec 50 §2.3) and a virtual machine lets it have. */
+/** The signals that a daemon reacts to (spec 50 §2.3) and that the JVM lets it handle. */
 public enum ProcessSignal {
     TERMINATE("TERM", 1),
     INTERRUPT("INT", 2),

@@ -8,27 +8,33 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.quorate.posix.PosixException;
 
 /**
- * Turns signals into an event of the loop.
+ * Turns signals into events of the event loop.
  *
- * <p>Why not signalfd: it needs the signals blocked in every thread, and the virtual machine unblocks in its threads those it
- * uses itself. So they are taken through the machine's own dispatcher ({@code sun.misc.Signal}), whose thread does no more than
- * set a bit and wake the loop. What that leaves to the machine: SIGQUIT prints a thread dump, where the original shuts down
- * (send SIGTERM instead), SIGPIPE is ignored as the original does, SIGSEGV and SIGABRT write the machine's own crash report.
+ * <p>signalfd cannot be used: it needs the signals to be blocked in every thread, and the JVM unblocks the ones that it
+ * uses itself in its own threads. The signals are therefore received through the JVM's dispatcher
+ * ({@code sun.misc.Signal}), whose thread only sets a bit and wakes the loop.
  *
- * <p>With the machine's option {@code -Xrs} nothing can be watched. The signals stay watched when this is closed, but then
- * have no effect.
+ * <p>The JVM keeps handling the other signals. SIGQUIT prints a thread dump, whereas corosync shuts down (send SIGTERM
+ * instead). SIGPIPE is ignored, as in corosync. SIGSEGV and SIGABRT write the JVM's crash report.
+ *
+ * <p>With the JVM option {@code -Xrs}, no signal can be watched. The handlers stay installed after this object is
+ * closed, but have no effect.
  */
 public final class Signals implements AutoCloseable {
     private final EventFd wakeup = new EventFd();
     private final AtomicInteger pending = new AtomicInteger();
     private volatile boolean closed;
 
-    /** @throws UnsupportedOperationException if the virtual machine keeps one of them for itself */
+    /**
+     * Installs handlers for the signals.
+     *
+     * @throws UnsupportedOperationException if the JVM reserves one of them
+     */
     public Signals(Set<ProcessSignal> watched) throws PosixException {
         watched.forEach(this::watch);
     }
 
-    // By reflection, because naming the class is a compiler warning that cannot be turned off.
+    // This uses reflection, because naming the class causes a compiler warning that cannot be suppressed.
     private void watch(ProcessSignal signal) {
         try {
             Class<?> signalClass = Class.forName("sun.misc.Signal");
@@ -44,13 +50,14 @@ public final class Signals implements AutoCloseable {
             Object named = signalClass.getConstructor(String.class).newInstance(signal.shortName);
             signalClass.getMethod("handle", signalClass, handlerClass).invoke(null, named, handler);
         } catch (InvocationTargetException e) {
-            throw new UnsupportedOperationException("SIG" + signal.shortName + " cannot be watched", e.getCause());
+            throw new UnsupportedOperationException(
+                    "cannot install a handler for SIG" + signal.shortName, e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new UnsupportedOperationException("this virtual machine has no sun.misc.Signal", e);
+            throw new UnsupportedOperationException("this JVM has no sun.misc.Signal", e);
         }
     }
 
-    /** On the machine's dispatcher thread. */
+    /** Records a signal. It is called on the JVM's dispatcher thread. */
     private synchronized void onSignal(ProcessSignal signal) {
         if (!closed) {
             pending.accumulateAndGet(signal.bit, (before, bit) -> before | bit);
@@ -58,12 +65,12 @@ public final class Signals implements AutoCloseable {
         }
     }
 
-    /** For an epoll set. */
+    /** Returns the descriptor to register with epoll. */
     public int fd() {
         return wakeup.fd();
     }
 
-    /** The signals that came since the last call; several of one kind count once. */
+    /** Returns the signals that have arrived since the last call. Repeated signals of one kind count once. */
     public Set<ProcessSignal> drain() {
         wakeup.drain();
         int bits = pending.getAndSet(0);

@@ -1,4 +1,4 @@
-/** What wakes the event loop: epoll, eventfd, signals. */
+/** Provides the sources that wake the event loop: epoll, eventfd and signals. */
 @NullMarked
 package org.quorate.posix.event;
 

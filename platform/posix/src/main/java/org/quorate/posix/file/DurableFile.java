@@ -15,16 +15,16 @@ import java.util.Set;
 
 /** Writes files whose content must survive a crash: when a method returns, the new content is on the disk. */
 public final class DurableFile {
-    /** Not ".new", which is what operators call their drafts. */
+    /** The suffix of temporary files. It is not ".new", because operators use that for their drafts. */
     private static final String TEMPORARY_SUFFIX = ".unfinished-";
 
     private DurableFile() {}
 
     /**
-     * Replaces the file at once: after a crash there is the old content or the new, never a mixture. An existing file keeps
-     * its mode; a symbolic link is replaced by a file.
+     * Replaces the file atomically: after a crash it has either the old content or the new, never a mixture. An
+     * existing file keeps its mode. A symbolic link is replaced by a regular file.
      *
-     * @param mode of a new file, for example {@code "rw-------"}
+     * @param mode the mode of a new file, for example {@code "rw-------"}
      */
     public static void replace(Path file, byte[] content, String mode) throws IOException {
         Path directory = directoryOf(file);
@@ -52,7 +52,10 @@ public final class DurableFile {
         syncDirectory(directory);
     }
 
-    /** Removes what a process has left that was killed in {@link #replace}. Nobody may be replacing the file now. */
+    /**
+     * Deletes the temporary files left by a process that was killed during {@link #replace}. No process may be
+     * replacing the file at the same time.
+     */
     public static void discardUnfinished(Path file) throws IOException {
         String prefix = file.getFileName() + TEMPORARY_SUFFIX;
         if (!Files.isDirectory(directoryOf(file))) {
@@ -71,10 +74,11 @@ public final class DurableFile {
     }
 
     /**
-     * Writes over the file in place, as the original does with its ring id file: created with the mode if it is missing, cut
-     * or grown to the content's length. Content of one disk sector (8 bytes are) does not tear.
+     * Overwrites the file in place, as corosync does with its ring ID file. The file is created if it is missing, and
+     * truncated or extended to the length of the content. Content that fits into one disk sector, such as 8 bytes, is
+     * never torn.
      *
-     * @param mode of a new file, for example {@code "rw-------"}
+     * @param mode the mode of a new file, for example {@code "rw-------"}
      */
     public static void rewrite(Path file, byte[] content, String mode) throws IOException {
         boolean isNew = !Files.exists(file);

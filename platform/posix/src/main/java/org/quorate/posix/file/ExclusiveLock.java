@@ -12,8 +12,8 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * A file that one process at a time may hold, by flock(2): what the original's cluster file system takes (spec 60 §1.3). The file
- * stays when the lock goes.
+ * An exclusive flock(2) on a file, which is the kind of lock that pmxcfs takes (spec 60 §1.3). The file remains after
+ * the lock is released.
  */
 public final class ExclusiveLock implements AutoCloseable {
     private static final MethodHandle OPEN = Libc.variadic("open", 2, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
@@ -29,9 +29,9 @@ public final class ExclusiveLock implements AutoCloseable {
     }
 
     /**
-     * Opens the file, which is made if it is missing. Nothing is locked yet.
+     * Opens the file, creating it if it is missing, but does not lock it yet.
      *
-     * @throws PosixException if it cannot be opened
+     * @throws PosixException if the file cannot be opened
      */
     public static ExclusiveLock open(Path file) throws PosixException {
         CallState state = CallState.ofThread();
@@ -49,7 +49,9 @@ public final class ExclusiveLock implements AutoCloseable {
         }
     }
 
-    /** Takes the lock without waiting; returns 0 or the error number, EAGAIN if another process has it. */
+    /**
+     * Takes the lock without waiting. Returns 0 or the error number, which is EAGAIN if another process holds the lock.
+     */
     public int tryLock() {
         CallState state = CallState.ofThread();
         try {
@@ -59,7 +61,7 @@ public final class ExclusiveLock implements AutoCloseable {
         }
     }
 
-    /** Gives up the lock; the file stays. */
+    /** Releases the lock and leaves the file in place. */
     @Override
     public void close() {
         Descriptor.close(fd);

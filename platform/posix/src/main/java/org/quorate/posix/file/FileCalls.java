@@ -10,7 +10,7 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Calls on names in the file system whose error number matters or that java.nio.file lacks. */
+/** Wraps the system calls on paths whose error number matters, or that java.nio.file lacks. */
 public final class FileCalls {
     private static final MethodHandle MKDTEMP = Libc.function("mkdtemp", ADDRESS, ADDRESS);
     private static final MethodHandle CHMOD = Libc.function("chmod", JAVA_INT, ADDRESS, JAVA_INT);
@@ -21,10 +21,10 @@ public final class FileCalls {
     private FileCalls() {}
 
     /**
-     * Makes a new directory of mode 0700.
+     * Creates a new directory with mode 0700.
      *
-     * @param template ends with {@code XXXXXX}, which is replaced
-     * @return its path
+     * @param template a path that ends with {@code XXXXXX}, which is replaced
+     * @return the path of the directory
      */
     public static String makeTemporaryDirectory(String template) throws PosixException {
         CallState state = CallState.ofThread();
@@ -42,7 +42,7 @@ public final class FileCalls {
         }
     }
 
-    /** Returns 0 or the error number. */
+    /** Calls chmod(2). Returns 0 or the error number. */
     public static int changeMode(String path, int mode) {
         CallState state = CallState.ofThread();
         try (Arena arena = Arena.ofConfined()) {
@@ -52,7 +52,7 @@ public final class FileCalls {
         }
     }
 
-    /** Returns 0 or the error number. */
+    /** Calls chown(2). Returns 0 or the error number. */
     public static int changeOwner(String path, int uid, int gid) {
         CallState state = CallState.ofThread();
         try (Arena arena = Arena.ofConfined()) {

@@ -16,9 +16,10 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * A file that another process has named, and may change at any time: opened without following a symbolic link, creating or cutting
- * anything, and read and written by calls, so that nothing its owner does to it can fault here. What it is has to be looked at before
- * it is used.
+ * A file whose path another process has supplied, and which that process may change at any time. It is opened without
+ * following a symbolic link and without creating or truncating anything. It is accessed with system calls instead of a
+ * mapping, so nothing that its owner does can cause a memory fault here. The caller must check its {@link #status}
+ * before using it.
  */
 public final class ForeignFile implements AutoCloseable {
     private static final MethodHandle OPEN = Libc.variadic("open", 2, JAVA_INT, ADDRESS, JAVA_INT);
@@ -30,7 +31,7 @@ public final class ForeignFile implements AutoCloseable {
             Libc.function("pwrite", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_LONG);
 
     private static final int O_RDWR_CLOEXEC = 0x2 | 0x80000;
-    /** A queue or a device must not keep us waiting before it is seen to be one. */
+    /** Prevents a FIFO or a device from blocking the open before its type has been checked. */
     private static final int O_NONBLOCK = 0x800;
 
     private static final int O_NOFOLLOW = System.getProperty("os.arch").equals("aarch64") ? 0x8000 : 0x20000;
@@ -54,19 +55,19 @@ public final class ForeignFile implements AutoCloseable {
     }
 
     /**
-     * What a file is.
+     * The metadata of a file.
      *
-     * @param isRegular neither directory nor device nor anything else
-     * @param uid of its owner, unsigned
-     * @param links names it has
-     * @param bytes its length
+     * @param isRegular whether it is a regular file, rather than a directory, a device or anything else
+     * @param uid the owner's user ID, unsigned
+     * @param links the number of hard links
+     * @param bytes the length of the file
      */
     public record Status(boolean isRegular, int uid, int links, long bytes) {}
 
     /**
-     * Opens it for reading and writing.
+     * Opens the file for reading and writing.
      *
-     * @throws PosixException if it cannot be, or the last part of the path is a symbolic link (ELOOP)
+     * @throws PosixException if it cannot be opened, or if the last component of the path is a symbolic link (ELOOP)
      */
     public static ForeignFile open(String path) throws PosixException {
         CallState state = CallState.ofThread();
@@ -83,7 +84,7 @@ public final class ForeignFile implements AutoCloseable {
         return new ForeignFile(path, fd);
     }
 
-    /** Of the open file, whatever its path names by now. */
+    /** Returns the metadata of the open file, regardless of what its path refers to by now. */
     public Status status() throws PosixException {
         CallState state = CallState.ofThread();
         try (Arena arena = Arena.ofConfined()) {
@@ -106,9 +107,9 @@ public final class ForeignFile implements AutoCloseable {
     }
 
     /**
-     * Reads from a position of the file.
+     * Reads from a position in the file.
      *
-     * @return whether there were so many bytes; if not, what is in the buffer means nothing
+     * @return whether all requested bytes were read; if not, the content of the buffer is undefined
      */
     public boolean read(long position, byte[] buffer, int offset, int length) throws PosixException {
         CallState state = CallState.ofThread();

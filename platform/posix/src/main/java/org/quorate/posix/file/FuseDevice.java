@@ -23,7 +23,10 @@ import org.quorate.posix.function.FunctionPointers;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** The kernel's end of a mount (fuse(4)): one thread reads its requests, any thread writes answers and notifications. */
+/**
+ * The connection to the kernel for a FUSE mount (fuse(4)). One thread reads the requests, and any thread may write
+ * replies and notifications.
+ */
 public final class FuseDevice implements AutoCloseable {
     private static final MethodHandle READ = Libc.function("read", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
     private static final MethodHandle WRITE = Libc.function("write", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
@@ -38,7 +41,7 @@ public final class FuseDevice implements AutoCloseable {
     private final CallState reading = new CallState(Arena.ofAuto());
     private final ThreadLocal<MemorySegment> outgoing;
 
-    /** Held by writers, so that none writes to a number that is another file's by then. */
+    /** The lock that writers hold, so that none writes to a descriptor number that has been closed and reused. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
 
     private volatile boolean closed;
@@ -50,10 +53,10 @@ public final class FuseDevice implements AutoCloseable {
     }
 
     /**
-     * Mounts by libfuse 3.3 or later, which knows how users without privileges do that.
+     * Mounts the file system with libfuse 3.3 or later, which also supports unprivileged users.
      *
-     * @param options as of {@code mount -o}
-     * @param mostBytes of a message in either direction
+     * @param options the options, as for {@code mount -o}
+     * @param mostBytes the maximum size of a message in either direction
      */
     public static FuseDevice mount(Path library, Path directory, String options, int mostBytes) throws IOException {
         MemorySegment function;
@@ -77,7 +80,7 @@ public final class FuseDevice implements AutoCloseable {
             throw Libc.unexpected(thrown);
         }
         if (fd < 0) {
-            throw new IOException("libfuse refuses, and says why on standard error");
+            throw new IOException("libfuse could not mount the file system; it printed the reason on standard error");
         }
         if (result < 0) {
             int errno = state.errno();
@@ -87,7 +90,7 @@ public final class FuseDevice implements AutoCloseable {
         return new FuseDevice(fd, mostBytes);
     }
 
-    /** The unit in which the kernel bounds requests. */
+    /** Returns the page size, which is the unit in which the kernel limits requests. */
     public static int pageBytes() {
         try {
             return (int) GETPAGESIZE.invokeExact(CallState.ofThread().segment());
@@ -96,15 +99,15 @@ public final class FuseDevice implements AutoCloseable {
         }
     }
 
-    /** Readable when a request waits, or the mount has ended. */
+    /** Returns the descriptor, which is readable when a request is waiting or the file system has been unmounted. */
     public int fd() {
         return fd;
     }
 
     /**
-     * The next request; null if none waits.
+     * Returns the next request, or {@code null} if none is waiting.
      *
-     * @throws PosixException with ENODEV when the mount has ended
+     * @throws PosixException with ENODEV if the file system has been unmounted
      */
     public byte @Nullable [] read() throws PosixException {
         long length;
@@ -119,14 +122,17 @@ public final class FuseDevice implements AutoCloseable {
             return request;
         }
         int errno = reading.errno();
-        // ENOENT: its caller has withdrawn it
+        // ENOENT means that the caller has withdrawn the request.
         if (errno == Errno.EAGAIN || errno == Errno.EINTR || errno == Errno.ENOENT) {
             return null;
         }
         throw new PosixException("read of /dev/fuse", errno);
     }
 
-    /** Returns 0 or the error number: ENOENT if the kernel does not know the request or the node, ENODEV when the mount has ended. */
+    /**
+     * Writes a reply or a notification. Returns 0 or the error number: ENOENT if the kernel does not know the request
+     * or the inode, and ENODEV if the file system has been unmounted.
+     */
     public int write(byte[] message) {
         MemorySegment buffer = outgoing.get();
         MemorySegment.copy(message, 0, buffer, JAVA_BYTE, 0, message.length);
@@ -144,7 +150,10 @@ public final class FuseDevice implements AutoCloseable {
         }
     }
 
-    /** Ends all calls of the mount with an error; nobody may read any more. Under a writer that hangs it stays open. */
+    /**
+     * Closes the device, which fails all calls on the mount. No thread may read afterwards. If a writer hangs, the
+     * descriptor stays open.
+     */
     @Override
     public void close() {
         boolean wasOpen = !closed;

@@ -18,10 +18,11 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * The pid file, which at the same time keeps a second daemon from starting: a POSIX write lock held for the life of the process
- * (spec 50 §1). The original and we exclude each other.
+ * The PID file, which also prevents a second daemon from starting: the process holds a POSIX write lock on it for its
+ * lifetime (spec 50 §1). corosync and Quorate exclude each other through this lock.
  *
- * <p>Such a lock is lost when the process closes <em>any</em> descriptor of the file: nothing else in the daemon may open it.
+ * <p>Such a lock is lost when the process closes <em>any</em> descriptor of the file, so nothing else in the daemon may
+ * open it.
  */
 public final class LockFile implements AutoCloseable {
     private static final MethodHandle OPEN = Libc.variadic("open", 2, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
@@ -43,19 +44,19 @@ public final class LockFile implements AutoCloseable {
         this.fd = fd;
     }
 
-    /** How an attempt to take the lock ended. */
+    /** The result of an attempt to take the lock. */
     public sealed interface Outcome {
-        /** The lock is ours until closed or the process ends. */
+        /** This process holds the lock until it closes it or exits. */
         record Acquired(LockFile lock) implements Outcome {}
 
-        /** Another process holds it. */
+        /** Another process holds the lock. */
         record AlreadyRunning() implements Outcome {}
 
         /** A step failed. */
         record Failed(Step step, int errno) implements Outcome {}
     }
 
-    /** What the original names in its error lines. */
+    /** The steps that corosync distinguishes in its error messages. */
     public enum Step {
         CREATE,
         LOCK,
@@ -63,7 +64,7 @@ public final class LockFile implements AutoCloseable {
         WRITE_PID
     }
 
-    /** Takes the lock and writes this process's id. */
+    /** Takes the lock and writes this process's ID to the file. */
     public static Outcome acquire(Path path) {
         CallState state = CallState.ofThread();
         try (Arena arena = Arena.ofConfined()) {
@@ -102,7 +103,7 @@ public final class LockFile implements AutoCloseable {
         return new Outcome.Acquired(new LockFile(path, fd));
     }
 
-    /** Removes the file and gives up the lock. */
+    /** Deletes the file and releases the lock. */
     @Override
     public void close() throws IOException {
         Files.deleteIfExists(path);

@@ -19,10 +19,11 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * Whoever opens a file, this process included, waits in the kernel until he is let in (fanotify(7), {@code FAN_OPEN_PERM}). When the
- * gate is closed, or its process ends however it ends, all are let in. Needs CAP_SYS_ADMIN.
+ * Blocks every process that opens a file, including this one, in the kernel until it is admitted (fanotify(7),
+ * {@code FAN_OPEN_PERM}). When this object is closed, or its process exits for any reason, all waiting processes are
+ * admitted. It needs CAP_SYS_ADMIN.
  *
- * <p>One thread asks for {@link #next}; {@link #close} may be called by another.
+ * <p>One thread calls {@link #next}; another thread may call {@link #close}.
  */
 public final class OpenGate implements AutoCloseable {
     private static final MethodHandle INIT = Libc.function("fanotify_init", JAVA_INT, JAVA_INT, JAVA_INT);
@@ -38,7 +39,7 @@ public final class OpenGate implements AutoCloseable {
     private static final int AT_FDCWD = -100;
     private static final int ALLOW = 1;
 
-    // struct fanotify_event_metadata
+    // These are the size and the offsets of struct fanotify_event_metadata.
     private static final int EVENT = 24;
     private static final int EVENT_FD = 16;
     private static final int EVENT_PID = 20;
@@ -52,9 +53,10 @@ public final class OpenGate implements AutoCloseable {
     }
 
     /**
-     * Puts a gate before a file: whatever name it has or gets, not what takes its name later.
+     * Starts intercepting opens of a file. This follows the inode under any name, and does not apply to a file that
+     * later takes its name.
      *
-     * @throws PosixException EPERM without the right to; EINVAL or ENOSYS if the kernel has none
+     * @throws PosixException with EPERM without the capability, or with EINVAL or ENOSYS if the kernel lacks support
      */
     public static OpenGate before(Path file) throws PosixException {
         CallState state = CallState.ofThread();
@@ -77,7 +79,7 @@ public final class OpenGate implements AutoCloseable {
         }
     }
 
-    /** Somebody who waits. */
+    /** A process that is blocked in opening the file. */
     public final class Visitor implements AutoCloseable {
         private final int descriptor;
         private final int process;
@@ -87,19 +89,19 @@ public final class OpenGate implements AutoCloseable {
             this.process = process;
         }
 
-        /** His process id; 0 if he is in another process name space. */
+        /** Returns the process ID, or 0 if the process is in another PID namespace. */
         public int process() {
             return process;
         }
 
-        /** Lets him in. */
+        /** Allows the open to proceed. */
         public void admit() {
             CallState state = CallState.ofThread();
             try (Arena arena = Arena.ofConfined()) {
                 MemorySegment response = arena.allocate(8, 8);
                 response.set(JAVA_INT, 0, descriptor);
                 response.set(JAVA_INT, 4, ALLOW);
-                // It fails only for somebody who has given up meanwhile.
+                // The write fails only if the process has stopped waiting in the meantime.
                 long ignored = (long) WRITE.invokeExact(state.segment(), fd, response, 8L);
             } catch (Throwable thrown) {
                 throw Libc.unexpected(thrown);
@@ -107,8 +109,9 @@ public final class OpenGate implements AutoCloseable {
         }
 
         /**
-         * Gives back the descriptor of the file that came with him, after {@link #admit}. As with every descriptor of a file, closing it takes
-         * all POSIX locks that this process has on that file: let it be a moment without.
+         * Closes the descriptor of the file that came with the event, after {@link #admit}. Like closing any descriptor
+         * of a file, this releases all POSIX locks that this process holds on that file, so call it only while there
+         * are none.
          */
         @Override
         public void close() {
@@ -116,7 +119,7 @@ public final class OpenGate implements AutoCloseable {
         }
     }
 
-    /** The next who wants to open the file; null when the gate is to be closed. */
+    /** Waits for the next process that opens the file. Returns {@code null} after {@link #stop}. */
     public @Nullable Visitor next() throws PosixException {
         CallState state = CallState.ofThread();
         try (Arena arena = Arena.ofConfined()) {
@@ -141,12 +144,12 @@ public final class OpenGate implements AutoCloseable {
         }
     }
 
-    /** Has {@link #next} return null. Any thread, before {@link #close}. */
+    /** Makes {@link #next} return {@code null}. Any thread may call this before {@link #close}. */
     public void stop() {
         end.signal();
     }
 
-    /** Lets all in who wait. */
+    /** Stops intercepting, which admits all waiting processes. */
     @Override
     public void close() {
         Descriptor.close(fd);

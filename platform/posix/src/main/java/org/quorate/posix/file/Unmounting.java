@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Takes file systems from their directories. */
+/** Unmounts file systems. */
 public final class Unmounting {
     private static final MethodHandle UMOUNT2 = Libc.function("umount2", JAVA_INT, ADDRESS, JAVA_INT);
     private static final int MNT_FORCE = 1;
@@ -17,12 +17,18 @@ public final class Unmounting {
 
     private Unmounting() {}
 
-    /** Ends requests that wait, as of a file system whose process is gone; returns 0 or the error number, EINVAL if nothing is mounted. */
+    /**
+     * Unmounts and aborts the pending requests, as needed for a file system whose process has crashed. Returns 0 or the
+     * error number, which is EINVAL if nothing is mounted.
+     */
     public static int force(Path directory) {
         return unmount(directory, MNT_FORCE);
     }
 
-    /** Takes it from its directory now, and ends it when nobody uses it any more; returns 0 or the error number. */
+    /**
+     * Unmounts lazily: the file system is detached now and released when it is no longer in use. Returns 0 or the error
+     * number.
+     */
     public static int detach(Path directory) {
         return unmount(directory, MNT_DETACH);
     }

@@ -1,4 +1,4 @@
-/** Files that must survive or exclude: atomic replacement, lock files. */
+/** Provides file operations for durability and mutual exclusion, such as atomic replacement and lock files. */
 @NullMarked
 package org.quorate.posix.file;
 

@@ -15,8 +15,9 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 
 /**
- * Pointers to functions, as libraries take and give them. Types are {@code int}, {@code long} and {@link MemorySegment} for a pointer,
- * behind which everything can be read: how much belongs to it only the library's documentation says.
+ * Creates and calls C function pointers. The supported types are {@code int}, {@code long}, and {@link MemorySegment}
+ * for a pointer. Pointer segments are unbounded, because only the library's documentation says how much memory belongs
+ * to them.
  */
 public final class FunctionPointers {
     private static final Linker LINKER = Linker.nativeLinker();
@@ -26,15 +27,19 @@ public final class FunctionPointers {
     private FunctionPointers() {}
 
     /**
-     * A pointer by which a library calls {@code target}, which must not throw: that ends the process.
+     * Returns a pointer through which a library can call {@code target}. The target must not throw, because that
+     * terminates the process.
      *
-     * @param arena how long the library may call
+     * @param arena determines how long the pointer stays valid
      */
     public static MemorySegment to(MethodHandle target, Arena arena) {
         return LINKER.upcallStub(target, descriptor(target.type()), arena);
     }
 
-    /** Calls functions of a type; the pointer comes before their arguments. */
+    /**
+     * Returns a handle that calls functions of the given type. It takes the function pointer before the function's
+     * arguments.
+     */
     public static MethodHandle caller(MethodType type) {
         return LINKER.downcallHandle(descriptor(type));
     }
@@ -55,6 +60,6 @@ public final class FunctionPointers {
         if (type == MemorySegment.class) {
             return POINTER;
         }
-        throw new IllegalArgumentException("no type of a C function here: " + type);
+        throw new IllegalArgumentException("unsupported type for a C function: " + type);
     }
 }

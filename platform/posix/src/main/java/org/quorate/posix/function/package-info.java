@@ -1,4 +1,4 @@
-/** Functions of foreign libraries and for them. */
+/** Supports calls into native libraries and callbacks from them. */
 @NullMarked
 package org.quorate.posix.function;
 

@@ -8,8 +8,8 @@ import java.lang.foreign.StructLayout;
 import java.lang.foreign.ValueLayout;
 
 /**
- * Where the linker leaves errno after a call. An owner of hot calls keeps one of its own; everything else shares the one of its
- * thread. Nothing is allocated a call.
+ * Holds the memory in which the linker stores errno after a call. A class with hot calls keeps its own instance, and
+ * all others share one per thread. Calls do not allocate.
  */
 public final class CallState {
     private static final StructLayout LAYOUT = Linker.Option.captureStateLayout();
@@ -23,17 +23,17 @@ public final class CallState {
         this.segment = arena.allocate(LAYOUT);
     }
 
-    /** The calling thread's own, for calls that are not hot. */
+    /** Returns the calling thread's instance, for calls that are not on a hot path. */
     public static CallState ofThread() {
         return OF_THREAD.get();
     }
 
-    /** First argument of a handle made by {@link Libc#function}. */
+    /** Returns the first argument for a handle created by {@link Libc#function}. */
     public MemorySegment segment() {
         return segment;
     }
 
-    /** Of the last call that failed; meaningless after success. */
+    /** Returns the errno of the last failed call. The value is meaningless after a successful call. */
     public int errno() {
         return segment.get(ValueLayout.JAVA_INT, ERRNO_OFFSET);
     }

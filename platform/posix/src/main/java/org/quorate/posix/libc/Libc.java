@@ -9,11 +9,12 @@ import java.lang.invoke.MethodHandle;
 import java.util.Optional;
 
 /**
- * Links functions of the C library. Each class keeps the handles it needs in static final fields, so that the compiler can
- * inline the calls.
+ * Links functions of the C library. Each class keeps the handles it needs in static final fields, so that the compiler
+ * can inline the calls.
  *
- * <p>{@link Linker.Option#critical} is used only for calls that finish in nanoseconds: it saves about 10 ns of thread state
- * transition but holds up every safepoint for the duration of the call, which a batch of datagrams is not worth.
+ * <p>{@link Linker.Option#critical} is used only for calls that finish in nanoseconds. It saves about 10 ns of thread
+ * state transition, but delays every safepoint for the duration of the call, which is too costly for a batch of
+ * datagrams.
  */
 public final class Libc {
     private static final Linker LINKER = Linker.nativeLinker();
@@ -22,12 +23,16 @@ public final class Libc {
 
     private Libc() {}
 
-    /** A function whose handle takes the {@link CallState} segment first and leaves errno there. */
+    /**
+     * Links a function. Its handle takes the {@link CallState} segment as the first argument and stores errno there.
+     */
     public static MethodHandle function(String name, MemoryLayout result, MemoryLayout... arguments) {
         return LINKER.downcallHandle(symbol(name), FunctionDescriptor.of(result, arguments), CAPTURE_ERRNO);
     }
 
-    /** As {@link #function}, for C functions with a variable part starting at argument {@code firstVariadic}. */
+    /**
+     * Links a variadic function like {@link #function}. The variable arguments start at index {@code firstVariadic}.
+     */
     public static MethodHandle variadic(
             String name, int firstVariadic, MemoryLayout result, MemoryLayout... arguments) {
         return LINKER.downcallHandle(
@@ -37,39 +42,45 @@ public final class Libc {
                 Linker.Option.firstVariadicArg(firstVariadic));
     }
 
-    /** As {@link #function}, or empty if this C library lacks it. */
+    /** Links a function like {@link #function}, or returns an empty result if this C library lacks it. */
     public static Optional<MethodHandle> optional(String name, MemoryLayout result, MemoryLayout... arguments) {
         return SYMBOLS.find(name)
                 .map(address ->
                         LINKER.downcallHandle(address, FunctionDescriptor.of(result, arguments), CAPTURE_ERRNO));
     }
 
-    /** A function that never blocks and finishes in nanoseconds, with errno. */
+    /** Links a function that never blocks and finishes in nanoseconds, as a critical call that captures errno. */
     public static MethodHandle quick(String name, MemoryLayout result, MemoryLayout... arguments) {
         return LINKER.downcallHandle(
                 symbol(name), FunctionDescriptor.of(result, arguments), CAPTURE_ERRNO, Linker.Option.critical(false));
     }
 
-    /** As {@link #quick}, and the function may work on Java arrays in place: it must never block nor keep the address. */
+    /**
+     * Links a function like {@link #quick}, and allows it to access Java arrays in place. It must neither block nor
+     * keep the address.
+     */
     public static MethodHandle quickOnArrays(String name, FunctionDescriptor descriptor) {
         return LINKER.downcallHandle(symbol(name), descriptor, CAPTURE_ERRNO, Linker.Option.critical(true));
     }
 
-    /** A function without a result, errno or first {@link CallState} argument. */
+    /**
+     * Links a function that has no result. Its handle does not capture errno and takes no {@link CallState} argument.
+     */
     public static MethodHandle procedure(String name, MemoryLayout... arguments) {
         return LINKER.downcallHandle(symbol(name), FunctionDescriptor.ofVoid(arguments));
     }
 
     /**
-     * What a handle threw: our own error, never the C function's.
+     * Wraps what a handle threw, which is always a bug in this code and never an error of the C function.
      *
-     * @throws InternalError if it is that: the late report of an access to a truncated mapping that came before the call
+     * @throws InternalError if that is what was thrown; it is the delayed report of an access to a truncated mapping
+     *     before the call
      */
     public static AssertionError unexpected(Throwable thrown) {
         if (thrown instanceof InternalError fault) {
             throw fault;
         }
-        return new AssertionError("calling a C function failed in the virtual machine", thrown);
+        return new AssertionError("the JVM failed to call a C function", thrown);
     }
 
     private static MemorySegment symbol(String name) {

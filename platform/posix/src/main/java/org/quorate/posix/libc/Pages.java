@@ -8,7 +8,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** Zeroed memory straight from the kernel that costs nothing until it is touched; {@link Arena#allocate} would touch all of it. */
+/**
+ * Allocates zeroed memory directly from the kernel, which costs nothing until it is touched. {@link Arena#allocate}
+ * would touch all of it.
+ */
 public final class Pages {
     private static final MethodHandle MMAP =
             Libc.function("mmap", ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG);
@@ -19,7 +22,11 @@ public final class Pages {
 
     private Pages() {}
 
-    /** @throws OutOfMemoryError if the kernel refuses */
+    /**
+     * Maps anonymous memory that is unmapped when the arena is closed.
+     *
+     * @throws OutOfMemoryError if the kernel refuses
+     */
     public static MemorySegment allocate(Arena arena, long bytes) {
         CallState state = CallState.ofThread();
         MemorySegment address;

@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 
-/** Offsets and numbers of the 64-bit Linux socket interface; the same on x86-64 and aarch64. */
+/** Defines the offsets and constants of the 64-bit Linux socket interface, which are the same on x86-64 and aarch64. */
 public final class SocketStructures {
     public static final ValueLayout.OfInt INT = JAVA_INT_UNALIGNED;
     public static final ValueLayout.OfLong LONG = JAVA_LONG_UNALIGNED;
@@ -63,12 +63,15 @@ public final class SocketStructures {
 
     private SocketStructures() {}
 
-    /** Distance from one control message to the next, CMSG_ALIGN(cmsg_len). */
+    /** Returns the distance from one control message to the next, CMSG_ALIGN(cmsg_len). */
     public static long alignControl(long length) {
         return (length + 7) & ~7L;
     }
 
-    /** Offset of the control message of this kind in {@code control}, or -1. Lengths the kernel wrote are still checked. */
+    /**
+     * Returns the offset of the control message with this level and type in {@code control}, or -1 if there is none.
+     * Lengths are validated even though the kernel wrote them.
+     */
     public static long findControl(MemorySegment control, long from, long length, int level, int type) {
         long end = from + length;
         long at = from;

@@ -1,4 +1,7 @@
-/** How a C function is called: linking, errno, memory, structure offsets. Not exported. */
+/**
+ * Provides the mechanics of calling C functions: linking, errno, memory and structure offsets. This package is not
+ * exported.
+ */
 @NullMarked
 package org.quorate.posix.libc;
 

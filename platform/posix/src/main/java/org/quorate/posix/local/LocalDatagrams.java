@@ -21,7 +21,7 @@ final class LocalDatagrams implements AutoCloseable {
         this.fd = Descriptor.socket(UnixSocket.AF_UNIX, SocketStructures.SOCK_DGRAM, 0);
     }
 
-    /** Returns 0 or the error number. */
+    /** Sends one datagram. Returns 0 or the error number. */
     int send(byte[] datagram) {
         try (Arena arena = Arena.ofConfined()) {
             long result = Descriptor.sendTo(

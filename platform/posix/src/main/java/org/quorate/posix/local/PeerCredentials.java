@@ -1,14 +1,14 @@
 package org.quorate.posix.local;
 
 /**
- * Who is at the other end of a Unix socket, as the kernel vouches: by SO_PEERCRED the effective ids at the time of connect(),
- * by SCM_CREDENTIALS the real ids of the sender of a message.
+ * The identity of the peer of a Unix socket, as reported by the kernel. SO_PEERCRED gives the effective IDs at the time
+ * of connect(), and SCM_CREDENTIALS gives the real IDs of a message's sender.
  *
- * @param pid 0 if the peer lives in a process namespace that is not visible here
- * @param uid unsigned
- * @param gid unsigned
+ * @param pid the process ID, or 0 if the peer is in a PID namespace that is not visible here
+ * @param uid the user ID, unsigned
+ * @param gid the group ID, unsigned
  */
 public record PeerCredentials(int pid, int uid, int gid) {
-    /** Of a client that is not behind a socket: no file is its own. */
+    /** The credentials of a client that is not connected through a socket. It owns no file. */
     public static final PeerCredentials NOBODY = new PeerCredentials(0, -1, -1);
 }

@@ -7,8 +7,8 @@ import org.quorate.base.log.Level;
 import org.quorate.posix.PosixException;
 
 /**
- * Sends lines to the system log in the form the C library's syslog() gives them (spec 50 §7.2). Never waits: a line the log
- * daemon does not take is counted, not repeated.
+ * Sends lines to the system log in the format of the C library's syslog() (spec 50 §7.2). It never blocks: a line that
+ * the syslog daemon does not accept is counted and not retried.
  */
 public final class Syslog implements AutoCloseable {
     /** The facility {@code daemon}. */
@@ -23,7 +23,11 @@ public final class Syslog implements AutoCloseable {
     private final String identAndPid;
     private long lostLines;
 
-    /** @param ident the program's name; the process id is added */
+    /**
+     * Creates a sender for /dev/log.
+     *
+     * @param ident the program's name, to which the process ID is appended
+     */
     public Syslog(String ident) throws PosixException {
         this(ident, DEFAULT_SOCKET);
     }
@@ -34,9 +38,11 @@ public final class Syslog implements AutoCloseable {
     }
 
     /**
-     * @param facility 0..23
-     * @param time local time of the line
-     * @param text after {@code "ident[pid]: "}, with the blanks the line format asks for
+     * Sends one line.
+     *
+     * @param facility the syslog facility, 0 to 23
+     * @param time the local time of the line
+     * @param text the text after {@code "ident[pid]: "}, including any spaces that the line format requires
      */
     public void send(int facility, Level level, LocalDateTime time, String text) {
         byte[] line = format(facility, level, time, identAndPid, text).getBytes(StandardCharsets.UTF_8);
@@ -73,7 +79,7 @@ public final class Syslog implements AutoCloseable {
         };
     }
 
-    /** Lines the log daemon did not take, because it is not running or too slow. */
+    /** Returns the number of lines that the syslog daemon did not accept, because it was not running or too slow. */
     public long lostLines() {
         return lostLines;
     }

@@ -8,7 +8,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.PosixException;
 
-/** Tells systemd how the service is doing (sd_notify, spec 50 §21). Does nothing when systemd did not start it. */
+/**
+ * Reports the state of the service to systemd (sd_notify, spec 50 §21). It does nothing if systemd did not start the
+ * process.
+ */
 public final class SystemdNotify {
     private final @Nullable UnixAddress socket;
 
@@ -16,12 +19,17 @@ public final class SystemdNotify {
         this.socket = socket;
     }
 
-    /** From the environment variable NOTIFY_SOCKET. */
+    /** Returns a notifier for the socket in the environment variable NOTIFY_SOCKET. */
     public static SystemdNotify fromEnvironment() {
         return to(System.getenv("NOTIFY_SOCKET"));
     }
 
-    /** @param socket an absolute path, or an abstract name after {@code @}; {@code null} or anything else for nobody */
+    /**
+     * Returns a notifier for the given socket.
+     *
+     * @param socket an absolute path, or {@code @} followed by an abstract name; {@code null} or any other value
+     *     disables notifications
+     */
     public static SystemdNotify to(@Nullable String socket) {
         if (socket == null || socket.length() < 2) {
             return new SystemdNotify(null);
@@ -42,10 +50,10 @@ public final class SystemdNotify {
     }
 
     /**
-     * Feeds the unit's watchdog, if it has one, until the process ends.
+     * Feeds the unit's watchdog, if it has one, until the process exits.
      *
-     * @param watched the thread whose silence is to end the service; may drop a task
-     * @param onFailure is told what could not be sent
+     * @param watched runs tasks on the thread whose stall should terminate the service; it may drop a task
+     * @param onFailure receives the error if a notification cannot be sent
      */
     public void feedWatchdog(Executor watched, Consumer<PosixException> onFailure) {
         String micros = System.getenv("WATCHDOG_USEC");
@@ -70,7 +78,11 @@ public final class SystemdNotify {
         send("STOPPING=1");
     }
 
-    /** @param assignments {@code VARIABLE=value} lines, see sd_notify(3) */
+    /**
+     * Sends a notification.
+     *
+     * @param assignments {@code VARIABLE=value} lines; see sd_notify(3)
+     */
     public void send(String assignments) throws PosixException {
         if (socket == null) {
             return;

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Address of a Unix socket: a path, or an abstract name that lives in the network namespace.
+ * The address of a Unix socket: a path, or an abstract name, which belongs to the network namespace.
  *
- * <p>The length is part of an abstract name. libqb pads its names to the whole structure; systemd does not.
+ * <p>The length is part of an abstract name. libqb pads its names to the size of the structure; systemd does not.
  */
 public final class UnixAddress {
     private static final short AF_UNIX = 1;
@@ -21,27 +21,27 @@ public final class UnixAddress {
 
     private UnixAddress(byte[] path, String text) {
         if (path.length > PATH_BYTES) {
-            throw new IllegalArgumentException("longer than " + PATH_BYTES + " bytes: " + text);
+            throw new IllegalArgumentException("the socket address is longer than " + PATH_BYTES + " bytes: " + text);
         }
         this.path = path;
         this.text = text;
     }
 
     /**
-     * A socket file.
+     * Returns the address of a socket file.
      *
-     * @throws IllegalArgumentException if longer than 108 bytes
+     * @throws IllegalArgumentException if the path is longer than 108 bytes
      */
     public static UnixAddress ofPath(String path) {
         return new UnixAddress(path.getBytes(StandardCharsets.UTF_8), path);
     }
 
-    /** An abstract name exactly as long as given. */
+    /** Returns an abstract address without padding. */
     public static UnixAddress ofAbstract(String name) {
         return new UnixAddress(("\0" + name).getBytes(StandardCharsets.UTF_8), "@" + name);
     }
 
-    /** An abstract name padded with NUL to 108 bytes, as libqb's (spec 40 §2.1). */
+    /** Returns an abstract address that is padded with NUL to 108 bytes, as libqb does (spec 40 §2.1). */
     public static UnixAddress ofPaddedAbstract(String name) {
         UnixAddress plain = ofAbstract(name);
         return new UnixAddress(Arrays.copyOf(plain.path, PATH_BYTES), plain.text);

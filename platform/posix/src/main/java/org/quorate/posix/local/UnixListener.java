@@ -14,7 +14,7 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
-/** A listening Unix socket, non-blocking. */
+/** A non-blocking, listening Unix socket. */
 public final class UnixListener implements AutoCloseable {
     private static final MethodHandle LISTEN = Libc.function("listen", JAVA_INT, JAVA_INT, JAVA_INT);
     private static final MethodHandle ACCEPT4 =
@@ -28,9 +28,11 @@ public final class UnixListener implements AutoCloseable {
     }
 
     /**
-     * Binds and listens. A socket file that is in the way is the caller's to remove, and so is this one after closing.
+     * Binds and listens. The caller must remove an existing socket file beforehand, and this socket's file after
+     * closing it.
      *
-     * @param passCredentials SO_PASSCRED, which accepted sockets inherit, so that the first message already carries credentials
+     * @param passCredentials whether to set SO_PASSCRED, which accepted sockets inherit, so that the first message
+     *     already carries credentials
      */
     public static UnixListener listen(UnixAddress address, UnixSocket.Type type, int backlog, boolean passCredentials)
             throws PosixException {
@@ -67,12 +69,15 @@ public final class UnixListener implements AutoCloseable {
         }
     }
 
-    /** For an epoll set. */
+    /** Returns the descriptor to register with epoll. */
     public int fd() {
         return fd;
     }
 
-    /** The next connection, or {@code null} if none is waiting. EMFILE leaves it waiting. */
+    /**
+     * Returns the next connection, or {@code null} if none is waiting. After EMFILE, the connection stays in the
+     * backlog.
+     */
     public @Nullable UnixSocket accept() throws PosixException {
         CallState state = CallState.ofThread();
         int accepted;

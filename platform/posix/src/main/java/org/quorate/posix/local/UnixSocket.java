@@ -17,13 +17,13 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
-/** A connected Unix socket, non-blocking. */
+/** A non-blocking, connected Unix socket. */
 public final class UnixSocket implements AutoCloseable {
-    /** The three ways bytes or messages may travel. */
+    /** The socket types. */
     public enum Type {
         STREAM(SocketStructures.SOCK_STREAM),
         DATAGRAM(SocketStructures.SOCK_DGRAM),
-        /** Connected, and message boundaries are kept. */
+        /** A connected socket that preserves message boundaries. */
         SEQUENCED_PACKETS(SocketStructures.SOCK_SEQPACKET);
 
         final int number;
@@ -41,7 +41,7 @@ public final class UnixSocket implements AutoCloseable {
 
     private static final MethodHandle CONNECT = Libc.function("connect", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT);
     private static final MethodHandle SHUTDOWN = Libc.function("shutdown", JAVA_INT, JAVA_INT, JAVA_INT);
-    // Never block, so they may read and write Java arrays in place.
+    // These calls never block, so they may read and write Java arrays in place.
     private static final FunctionDescriptor TRANSFER =
             FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT);
     private static final MethodHandle SEND = Libc.quickOnArrays("send", TRANSFER);
@@ -60,7 +60,7 @@ public final class UnixSocket implements AutoCloseable {
         this.fd = fd;
     }
 
-    /** A datagram socket at an address of its own, non-blocking; {@link #connectTo} names the peer. */
+    /** Creates a non-blocking datagram socket that is bound to the address. {@link #connectTo} sets its peer. */
     public static UnixSocket bindDatagram(UnixAddress address) throws PosixException {
         int fd = Descriptor.socket(AF_UNIX, SocketStructures.SOCK_DGRAM | SocketStructures.SOCK_NONBLOCK, 0);
         try (Arena arena = Arena.ofConfined()) {
@@ -73,7 +73,10 @@ public final class UnixSocket implements AutoCloseable {
         return new UnixSocket(fd);
     }
 
-    /** Names the peer of a datagram socket; returns 0 or the error number, ECONNREFUSED while it does not exist. */
+    /**
+     * Sets the peer of a datagram socket. Returns 0 or the error number, which is ECONNREFUSED while the peer does not
+     * exist.
+     */
     public int connectTo(UnixAddress address) {
         CallState state = CallState.ofThread();
         try (Arena arena = Arena.ofConfined()) {
@@ -85,7 +88,7 @@ public final class UnixSocket implements AutoCloseable {
         }
     }
 
-    /** Raises both buffers to at least this many bytes, as far as the kernel's limits allow. */
+    /** Enlarges both buffers to at least this many bytes, as far as the kernel's limits allow. */
     public void growBuffers(int bytes) throws PosixException {
         for (int option : new int[] {SO_SNDBUF, SO_RCVBUF}) {
             String name = option == SO_SNDBUF ? "SO_SNDBUF" : "SO_RCVBUF";
@@ -95,7 +98,7 @@ public final class UnixSocket implements AutoCloseable {
         }
     }
 
-    /** Connects; a listener with a full backlog gives EAGAIN. */
+    /** Connects to a listener. It fails with EAGAIN if the listener's backlog is full. */
     public static UnixSocket connect(UnixAddress address, Type type) throws PosixException {
         int fd = Descriptor.socket(AF_UNIX, type.number | SocketStructures.SOCK_NONBLOCK, 0);
         CallState state = CallState.ofThread();
@@ -113,39 +116,42 @@ public final class UnixSocket implements AutoCloseable {
         return new UnixSocket(fd);
     }
 
-    /** For an epoll set. */
+    /** Returns the descriptor to register with epoll. */
     public int fd() {
         return fd;
     }
 
     /**
-     * Reads what is there, without waiting.
+     * Reads the available bytes without blocking.
      *
-     * @return bytes read; 0 when the peer has closed; negated, an errno: EAGAIN when nothing is there
+     * @return the number of bytes read, 0 if the peer has closed the connection, or a negated errno: EAGAIN if nothing
+     *     is available
      */
     public int read(byte[] buffer, int offset, int length) {
         return transfer(RECV, buffer, offset, length);
     }
 
     /**
-     * Writes what fits, without waiting and without SIGPIPE.
+     * Writes as many bytes as fit, without blocking and without SIGPIPE.
      *
-     * @return bytes written; negated, an errno: EAGAIN when nothing fits, EPIPE when the peer is gone
+     * @return the number of bytes written, or a negated errno: EAGAIN if nothing fits, EPIPE if the peer has
+     *     disconnected
      */
     public int write(byte[] buffer, int offset, int length) {
         return transfer(SEND, buffer, offset, length);
     }
 
-    /** As {@link #read}, but what was read stays. */
+    /** Reads like {@link #read}, but does not consume the bytes. */
     public int peek(byte[] buffer, int offset, int length) {
         return transfer(RECV, buffer, offset, length, FLAGS | MSG_PEEK);
     }
 
     /**
-     * As {@link #read}, with the ids the kernel attached because of {@link #passCredentials(boolean)}: the sender's <em>real</em>
-     * ids, unlike those of {@link #peerCredentials}.
+     * Reads like {@link #read}, and also receives the IDs that the kernel attached because of
+     * {@link #passCredentials(boolean)}. These are the sender's <em>real</em> IDs, unlike those of
+     * {@link #peerCredentials}.
      *
-     * @param credentials where the ids go; not called if none are attached
+     * @param credentials receives the IDs; it is not called if none are attached
      */
     public int readWithCredentials(byte[] buffer, int offset, int length, Consumer<PeerCredentials> credentials) {
         Objects.checkFromIndexSize(offset, length, buffer.length);
@@ -203,7 +209,7 @@ public final class UnixSocket implements AutoCloseable {
         }
     }
 
-    /** Whether the kernel attaches the sender's credentials to what arrives (SO_PASSCRED). */
+    /** Sets whether the kernel attaches the sender's credentials to incoming data (SO_PASSCRED). */
     public void passCredentials(boolean on) throws PosixException {
         passCredentials(fd, on);
     }
@@ -212,7 +218,7 @@ public final class UnixSocket implements AutoCloseable {
         Descriptor.setOption(fd, SOL_SOCKET, SO_PASSCRED, on ? 1 : 0, "SO_PASSCRED");
     }
 
-    /** Ends both directions at once, for every process that shares the socket. */
+    /** Shuts down both directions immediately, for every process that shares the socket. */
     public void shutdown() {
         try {
             int ignored = (int) SHUTDOWN.invokeExact(CallState.ofThread().segment(), fd, 2);

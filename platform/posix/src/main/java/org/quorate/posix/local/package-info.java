@@ -1,4 +1,4 @@
-/** Sockets of this machine: Unix streams with credentials, systemd notification, syslog. */
+/** Provides local sockets: Unix sockets with credentials, systemd notification and syslog. */
 @NullMarked
 package org.quorate.posix.local;
 

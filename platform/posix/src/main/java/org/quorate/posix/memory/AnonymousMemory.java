@@ -4,12 +4,12 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import org.quorate.posix.libc.Pages;
 
-/** Zeroed memory outside of the heap, straight from the kernel and back to it. */
+/** Allocates zeroed off-heap memory that comes directly from the kernel and is returned to it. */
 public final class AnonymousMemory {
     private AnonymousMemory() {}
 
     /**
-     * Whole pages; they cost nothing until they are touched, and are given back when the arena is closed.
+     * Allocates whole pages. They cost nothing until they are touched, and are released when the arena is closed.
      *
      * @throws OutOfMemoryError if the kernel refuses
      */

@@ -15,14 +15,17 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * A file in memory, in no directory: nobody else can change it, and nothing is left of it when the process ends, however it does. A
- * library can be loaded from it, also where no directory allows that.
+ * An anonymous in-memory file (memfd). It has no name in any directory, so no other process can change it, and nothing
+ * is left behind however the process exits. A library can be loaded from it even if no directory permits that.
  */
 public final class MemoryFile implements AutoCloseable {
     private static final MethodHandle CREATE = Libc.function("memfd_create", JAVA_INT, ADDRESS, JAVA_INT);
 
     private static final int CLOSE_ON_EXEC = 1;
-    /** Not to be started as a program, which machines may demand (vm.memfd_noexec); kernels before 6.3 do not know it. */
+    /**
+     * Marks the file as not executable, which a system may require (vm.memfd_noexec). Kernels before 6.3 do not know
+     * this flag.
+     */
     private static final int NO_PROGRAM = 8;
 
     private final int fd;
@@ -32,9 +35,9 @@ public final class MemoryFile implements AutoCloseable {
     }
 
     /**
-     * Makes one.
+     * Creates a file with the given content.
      *
-     * @param name as it shows in {@code /proc/PID/maps}
+     * @param name the name that appears in {@code /proc/PID/maps}
      */
     public static MemoryFile of(String name, byte[] content) throws IOException {
         int fd = create(name, CLOSE_ON_EXEC | NO_PROGRAM);
@@ -64,12 +67,12 @@ public final class MemoryFile implements AutoCloseable {
         }
     }
 
-    /** By which this process opens it, until it is closed. */
+    /** Returns the path by which this process can open the file until it is closed. */
     public Path path() {
         return Path.of("/proc/self/fd", Integer.toString(fd));
     }
 
-    /** What was mapped or loaded from it stays. */
+    /** Closes the file. Existing mappings and loaded libraries stay valid. */
     @Override
     public void close() {
         Descriptor.close(fd);

@@ -13,11 +13,11 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * Files mapped read-write and shared with other processes. The descriptor is closed again at once; the mapping lives as long as
- * its arena.
+ * Maps files read-write to share them with other processes. The descriptor is closed immediately, and the mapping lives
+ * as long as its arena.
  *
- * <p>Whoever may write the file may also cut it short; reading or writing what is gone then throws {@link InternalError}, possibly
- * a few instructions late: see {@link #settle}.
+ * <p>Any process that may write the file may also truncate it. Accessing the truncated part then throws
+ * {@link InternalError}, possibly a few instructions late; see {@link #settle}.
  */
 public final class SharedMemory {
     private static final MethodHandle OPEN = Libc.variadic("open", 2, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
@@ -41,7 +41,7 @@ public final class SharedMemory {
 
     private SharedMemory() {}
 
-    /** Bytes of a page: 4096 on x86-64, 4, 16 or 64 KiB on aarch64. */
+    /** Returns the page size in bytes: 4 KiB on x86-64, and 4, 16 or 64 KiB on aarch64. */
     public static int pageBytes() {
         try {
             return (int) (long) SYSCONF.invokeExact(CallState.ofThread().segment(), SC_PAGESIZE);
@@ -51,9 +51,10 @@ public final class SharedMemory {
     }
 
     /**
-     * Creates a file that must not exist, of zeros, with its memory reserved, readable and writable by its owner only.
+     * Creates and maps a zero-filled file, which must not exist yet. Its memory is preallocated, and only its owner may
+     * read and write it.
      *
-     * @param uid new owner; if that is not permitted it stays ours
+     * @param uid the new owner; if changing the owner is not permitted, this process's user keeps the file
      */
     public static MemorySegment create(String path, long bytes, int uid, int gid, Arena arena) throws PosixException {
         int fd = open(path, O_RDWR_CLOEXEC | O_CREAT_EXCL);
@@ -62,7 +63,7 @@ public final class SharedMemory {
             if ((int) FTRUNCATE.invokeExact(state.segment(), fd, bytes) != 0) {
                 throw new PosixException("ftruncate " + path, state.errno());
             }
-            // without memory behind it the first access would fault when the file system is full
+            // Without preallocation, the first access would fault if the file system is full.
             int errno = (int) POSIX_FALLOCATE.invokeExact(state.segment(), fd, 0L, bytes);
             if (errno != 0) {
                 throw new PosixException("posix_fallocate " + path, errno);
@@ -129,12 +130,13 @@ public final class SharedMemory {
     }
 
     /**
-     * Call last inside the {@code try} that catches the {@link InternalError} of a truncated mapping. Compiled code raises it at
-     * the next safepoint poll, which may be far behind the access; the return of a method that cannot be inlined is one.
+     * Forces a pending {@link InternalError} from a truncated mapping to be thrown. Call this last inside the
+     * {@code try} that catches it. Compiled code raises the error at the next safepoint poll, which may come long after
+     * the access; the return from a method that cannot be inlined is such a poll.
      */
     public static void settle() {
         if (poll(SETTLING_CALLS) != 0) {
-            throw new AssertionError("counts down to zero");
+            throw new AssertionError("poll() must return 0");
         }
     }
 

@@ -14,11 +14,12 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * A process-shared semaphore in mapped memory, bit for bit glibc's {@code sem_t} of 64-bit Linux (spec 40 §3.2): the low half of
- * the first word is the value and the futex, the high half counts waiters, the word at 8 is 128 for process-shared.
+ * A process-shared semaphore in mapped memory that is binary-compatible with glibc's {@code sem_t} on 64-bit Linux
+ * (spec 40 §3.2). The low half of the first word is the value and the futex, and the high half counts the waiters. The
+ * word at offset 8 is 128, which means process-shared.
  */
 public final class SharedSemaphore {
-    /** Size of the structure. */
+    /** The size of the structure, in bytes. */
     public static final int BYTES = 32;
 
     private static final int SHARED_FLAG_OFFSET = 8;
@@ -30,7 +31,7 @@ public final class SharedSemaphore {
     private static final MethodHandle SYSCALL =
             Libc.variadic("syscall", 1, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_INT, JAVA_INT, ADDRESS);
     private static final long SYS_FUTEX = System.getProperty("os.arch").equals("amd64") ? 202 : 98;
-    // without FUTEX_PRIVATE_FLAG: the waiter is another process
+    // FUTEX_PRIVATE_FLAG is not set, because the waiter is another process.
     private static final int FUTEX_WAIT = 0;
     private static final int FUTEX_WAKE = 1;
 
@@ -40,27 +41,37 @@ public final class SharedSemaphore {
     private final MemorySegment memory;
     private final MemorySegment futex;
 
-    /** @param memory starts at the structure, 8-aligned */
+    /**
+     * Wraps a semaphore.
+     *
+     * @param memory a segment that starts at the structure and is aligned to 8 bytes
+     */
     public SharedSemaphore(MemorySegment memory) {
         if (!LITTLE) {
-            throw new UnsupportedOperationException("the layout is known for little-endian machines only");
+            throw new UnsupportedOperationException("shared semaphores are supported only on little-endian machines");
         }
         this.memory = memory.asSlice(0, BYTES);
         this.futex = memory.asSlice(0, 4);
     }
 
-    /** As sem_init(sem, 1, 0). */
+    /** Initializes the semaphore like sem_init(sem, 1, 0). */
     public void initialize() {
         memory.fill((byte) 0);
         memory.set(JAVA_INT, SHARED_FLAG_OFFSET, SHARED_FLAG);
     }
 
-    /** How many {@link #tryAcquire} would succeed now; negative only if the memory was tampered with. */
+    /**
+     * Returns how many calls of {@link #tryAcquire} would succeed now. The value is negative only if the memory was
+     * tampered with.
+     */
     public int value() {
         return (int) (long) WORD.getVolatile(memory, 0L);
     }
 
-    /** Adds one and wakes a waiter, if there is one. Everything written before is visible to who acquires it. */
+    /**
+     * Increments the value and wakes a waiter, if there is one. All earlier writes are visible to the thread that
+     * acquires it.
+     */
     public void release() {
         long before = (long) WORD.getAndAdd(memory, 0L, 1L);
         if (before >>> 32 != 0) {
@@ -68,7 +79,7 @@ public final class SharedSemaphore {
         }
     }
 
-    /** Takes one if there is one. */
+    /** Decrements the value if it is positive, and returns whether it did. */
     public boolean tryAcquire() {
         while (true) {
             long seen = (long) WORD.getVolatile(memory, 0L);
@@ -83,10 +94,10 @@ public final class SharedSemaphore {
     }
 
     /**
-     * Takes one, waiting if need be.
+     * Decrements the value, waiting if necessary.
      *
-     * @param timeoutNanos 0 or more
-     * @return whether it was taken in time
+     * @param timeoutNanos the timeout, 0 or more
+     * @return whether the semaphore was acquired in time
      */
     public boolean acquire(long timeoutNanos) {
         if (tryAcquire()) {
@@ -106,7 +117,7 @@ public final class SharedSemaphore {
                 }
                 timespec.set(ValueLayout.JAVA_LONG, 0, left / 1_000_000_000L);
                 timespec.set(ValueLayout.JAVA_LONG, 8, left % 1_000_000_000L);
-                call(FUTEX_WAIT, 0, timespec); // a signal, a change of the value or the timeout: all looked at again
+                call(FUTEX_WAIT, 0, timespec); // The loop rechecks after a signal, a change or a timeout.
             }
         } finally {
             long _ = (long) WORD.getAndAdd(memory, 0L, -ONE_WAITER);

@@ -1,4 +1,4 @@
-/** Memory that processes share: mapped files and the semaphores in them. */
+/** Provides memory that is shared between processes: mapped files and the semaphores in them. */
 @NullMarked
 package org.quorate.posix.memory;
 

@@ -22,8 +22,8 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * Sends ICMP echo requests from one local address, and takes the replies with the kernel's time of their arrival. Never waits. It needs
- * CAP_NET_RAW, or a group that {@code net.ipv4.ping_group_range} admits.
+ * Sends pings (ICMP echo requests) from one local address, and receives the replies with the kernel's arrival
+ * timestamps. It never blocks. It needs CAP_NET_RAW, or a group within {@code net.ipv4.ping_group_range}.
  */
 public final class EchoSocket implements AutoCloseable {
     private static final MethodHandle RECV = Libc.function("recv", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT);
@@ -41,16 +41,23 @@ public final class EchoSocket implements AutoCloseable {
     private static final int REQUEST_V6 = 128;
     private static final int REPLY_V6 = 129;
 
-    /** ICMP's header, then the mark of this socket, the caller's number, and the time of sending. */
+    /**
+     * The offset of this socket's marker, which follows the ICMP header and precedes the caller's number and the send
+     * time.
+     */
     private static final int MARK = 8;
 
     private static final int NUMBER = 16;
     private static final int SENT = 20;
     private static final int LEAST_BYTES = 28;
-    /** With the longest header of IPv4. */
+    /** The size of the read buffer, which allows for the longest IPv4 header. */
     private static final int READ_BYTES = 60 + LEAST_BYTES;
 
-    /** @param number as given to {@link #send} */
+    /**
+     * A ping reply.
+     *
+     * @param number the number that was passed to {@link #send}
+     */
     public record Reply(int number, long roundTripMicros) {}
 
     private final int fd;
@@ -65,7 +72,11 @@ public final class EchoSocket implements AutoCloseable {
         this.mark = mark;
     }
 
-    /** @param mark tells its replies from those of other sockets */
+    /**
+     * Opens a socket that is bound to the local address.
+     *
+     * @param mark a value that distinguishes this socket's replies from those of other sockets
+     */
     public static EchoSocket open(IpAddress local, long mark) throws PosixException {
         int family = local.isV6() ? AF_INET6 : AF_INET;
         int protocol = local.isV6() ? IPPROTO_ICMPV6 : IPPROTO_ICMP;
@@ -95,14 +106,14 @@ public final class EchoSocket implements AutoCloseable {
                 errno = Descriptor.bind(fd, local.sockaddr(arena), local.sockaddrLength());
             }
             if (errno != 0) {
-                throw new PosixException("echo from " + local.ip(), errno);
+                throw new PosixException("ping from " + local.ip(), errno);
             }
-            // the first question makes the kernel stamp packets
+            // The first query makes the kernel start timestamping packets.
             long _ = arrivalMicros(arena);
         }
     }
 
-    /** A set bit keeps that type out. */
+    /** Installs an ICMP filter that passes only echo replies. A set bit blocks that ICMP type. */
     private int admitOnlyReplies(Arena arena) {
         if (!isV6) {
             return Descriptor.trySetOption(fd, SOL_RAW, ICMP_FILTER, ~(1 << REPLY));
@@ -113,7 +124,10 @@ public final class EchoSocket implements AutoCloseable {
     }
 
     /**
-     * @param packetBytes of the IP packet, which is not fragmented; it has at least what the headers take
+     * Sends one ping.
+     *
+     * @param packetBytes the size of the IP packet, which is not fragmented; it is raised to the size of the headers if
+     *     necessary
      * @return 0 or the error number
      */
     public int send(IpAddress to, int number, int packetBytes) {
@@ -126,14 +140,14 @@ public final class EchoSocket implements AutoCloseable {
                     .putShort(4, (short) mark)
                     .putShort(6, (short) number);
             message.putLong(MARK, mark).putInt(NUMBER, number).putLong(SENT, nowMicros());
-            // that of ICMPv6 is the kernel's to make
+            // The kernel computes the checksum for ICMPv6.
             message.putShort(2, isV6 ? 0 : checksum(message));
             data.copyFrom(MemorySegment.ofBuffer(message));
             return (int) -Math.min(0, Descriptor.sendTo(fd, data, 0, target, address.sockaddrLength()));
         }
     }
 
-    /** RFC 1071; what follows the first bytes is zeros. */
+    /** Computes the checksum of RFC 1071. It covers only the first bytes, because the rest are zeros. */
     private static short checksum(ByteBuffer message) {
         int sum = 0;
         for (int at = 0; at < LEAST_BYTES; at += 2) {
@@ -143,7 +157,7 @@ public final class EchoSocket implements AutoCloseable {
         return (short) ~(sum + (sum >>> 16));
     }
 
-    /** The next reply that has come, or {@code null}. */
+    /** Returns the next reply that has arrived, or {@code null} if there is none. */
     public @Nullable Reply receive() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment data = arena.allocate(READ_BYTES);
@@ -167,7 +181,7 @@ public final class EchoSocket implements AutoCloseable {
         }
     }
 
-    /** Of the packet that was read last; now, if the kernel does not tell. */
+    /** Returns the arrival time of the last packet read, or the current time if the kernel does not report it. */
     private long arrivalMicros(Arena arena) {
         MemorySegment time = arena.allocate(JAVA_LONG, 2);
         try {

@@ -5,11 +5,11 @@ import org.quorate.base.IpAddress;
 /**
  * One address of one network interface.
  *
- * @param interfaceName for example {@code "eth0"}
- * @param interfaceIndex the kernel's number, which is the scope of link-local addresses
- * @param address with its scope if it is link-local
- * @param prefixLength bits of the network part, 0..128
- * @param mtuBytes largest IP packet
+ * @param interfaceName the name, such as {@code "eth0"}
+ * @param interfaceIndex the kernel's index, which is the scope of link-local addresses
+ * @param address the address, with its scope if it is link-local
+ * @param prefixLength the length of the network prefix, 0 to 128 bits
+ * @param mtuBytes the maximum size of an IP packet
  */
 public record InterfaceAddress(
         String interfaceName,

@@ -19,7 +19,10 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
-/** The addresses of this machine, in the kernel's order, which finding the local node depends on (spec 50 §6). */
+/**
+ * Lists this machine's addresses in the kernel's order, on which the identification of the local node depends (spec 50
+ * §6).
+ */
 public final class Interfaces {
     private static final MethodHandle GETIFADDRS = Libc.function("getifaddrs", JAVA_INT, ADDRESS);
     private static final MethodHandle FREEIFADDRS = Libc.procedure("freeifaddrs", ADDRESS);
@@ -45,7 +48,7 @@ public final class Interfaces {
 
     private Interfaces() {}
 
-    /** Every IPv4 and IPv6 address, interfaces that are down included. */
+    /** Returns all IPv4 and IPv6 addresses, including those of interfaces that are down. */
     public static List<InterfaceAddress> addresses() throws PosixException {
         CallState state = CallState.ofThread();
         int probe = Descriptor.socket(SocketStructures.AF_INET, SocketStructures.SOCK_DGRAM, 0);
@@ -112,7 +115,7 @@ public final class Interfaces {
         return bits;
     }
 
-    /** 0 if the interface vanished meanwhile. */
+    /** Returns the MTU, or 0 if the interface has disappeared in the meantime. */
     private static int mtu(Arena arena, int probe, MemorySegment name) throws Throwable {
         MemorySegment request = arena.allocate(IFREQ_BYTES, 8);
         MemorySegment.copy(name, JAVA_BYTE, 0, request, JAVA_BYTE, 0, IF_NAME_BYTES);

@@ -10,11 +10,11 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.descriptor.Descriptor;
 
 /**
- * A multicast group, or all hosts of a network by broadcast, as seen from one interface of this machine.
+ * A multicast group or a broadcast address, as seen from one interface of this machine.
  *
- * @param address with the port to which all members listen
- * @param local address of the interface
- * @param interfaceIndex the kernel's number of it; with IPv4 0 leaves the choice to {@code local}
+ * @param address the group's address, with the port on which all members listen
+ * @param local the address of the interface
+ * @param interfaceIndex the kernel's index of the interface; with IPv4, 0 selects the interface by {@code local}
  */
 public record MulticastGroup(UdpAddress address, IpAddress local, int interfaceIndex) {
     private static final int SOL_SOCKET = 1;
@@ -31,7 +31,7 @@ public record MulticastGroup(UdpAddress address, IpAddress local, int interfaceI
     private static final int IPV6_MULTICAST_LOOP = 19;
     private static final int IPV6_ADD_MEMBERSHIP = 20;
 
-    /** Opens a socket that receives what is sent to the group, and nothing else. Several on one machine may. */
+    /** Opens a socket that receives only what is sent to the group. Several such sockets may be open on one machine. */
     public UdpSocket openReceiver() throws PosixException {
         return UdpSocket.openForGroup(address, fd -> {
             Descriptor.setOption(fd, SOL_SOCKET, SO_REUSEADDR, 1, "SO_REUSEADDR");
@@ -42,11 +42,11 @@ public record MulticastGroup(UdpAddress address, IpAddress local, int interfaceI
     }
 
     /**
-     * Opens a socket that sends to the group by the interface, and to single hosts. This machine does not get back what it sends
-     * to a multicast group; a broadcast it does.
+     * Opens a socket that sends to the group through the interface, and to individual hosts. Multicasts are not looped
+     * back to this machine, but broadcasts are.
      *
-     * @param from where datagrams come from
-     * @param ttl hops a multicast may take, 0..255
+     * @param from the source address of the datagrams
+     * @param ttl the maximum number of hops for a multicast, 0 to 255
      */
     public UdpSocket openSender(UdpAddress from, int ttl) throws PosixException {
         return UdpSocket.openForGroup(from, fd -> {
@@ -77,7 +77,10 @@ public record MulticastGroup(UdpAddress address, IpAddress local, int interfaceI
         }
     }
 
-    /** All these options take addresses and then an interface: struct ip_mreqn, struct ipv6_mreq. */
+    /**
+     * Sets an option whose value consists of addresses followed by an interface index (struct ip_mreqn or struct
+     * ipv6_mreq).
+     */
     private void set(int fd, int level, int option, String name, IpAddress... addresses) throws PosixException {
         try (Arena arena = Arena.ofConfined()) {
             int bytes = 0;

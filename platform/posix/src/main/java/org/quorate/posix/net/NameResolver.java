@@ -24,8 +24,9 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * Host names to addresses and back. Each call asks the system: the virtual machine would give an answer of up to 30 s ago, and its cache
- * belongs to the application that a node may be embedded in. May block for as long as the name service takes.
+ * Resolves host names to addresses and back. Every call queries the system resolver, because the JVM would return an
+ * answer that is up to 30 s old, and its cache belongs to the application in which a node may be embedded. Calls may
+ * block for as long as the name service takes.
  */
 public final class NameResolver {
     private static final MethodHandle GETADDRINFO =
@@ -34,17 +35,20 @@ public final class NameResolver {
     private static final MethodHandle GETNAMEINFO =
             Libc.function("getnameinfo", JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT);
 
-    /** struct addrinfo: flags, family, socktype, protocol, addrlen, addr, canonname, next. */
+    /**
+     * The size of struct addrinfo, whose fields are flags, family, socktype, protocol, addrlen, addr, canonname and
+     * next.
+     */
     private static final long ADDRINFO_BYTES = 48;
 
     private static final long SOCKTYPE = 8;
     private static final long ADDR = 24;
     private static final long NEXT = 40;
 
-    /** NI_MAXHOST. */
+    /** The value of NI_MAXHOST. */
     private static final int MAX_NAME_BYTES = 1025;
 
-    /** An IPv6 address that ends in an IPv4 address with a leading zero. */
+    /** Matches an IPv6 address that ends in an IPv4 address with a leading zero. */
     private static final Pattern OCTAL_IN_V6 = Pattern.compile(".*:(?=[0-9]+\\.)([0-9]+\\.)*0[0-9][^:]*");
 
     private NameResolver() {}
@@ -57,7 +61,10 @@ public final class NameResolver {
         IPV6_FIRST
     }
 
-    /** All addresses of a name or numeric address in the order of getaddrinfo(3); empty if it is unknown. */
+    /**
+     * Returns all addresses of a name or a numeric address, in the order of getaddrinfo(3). The list is empty if the
+     * name is unknown.
+     */
     public static List<IpAddress> resolve(String name) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment hints = arena.allocate(ADDRINFO_BYTES, 8);
@@ -95,7 +102,7 @@ public final class NameResolver {
                     addresses.add(IpAddress.ofBytes(bytes(v6, SIN6_ADDRESS, 16), v6.get(JAVA_INT, SIN6_SCOPE)));
                 }
                 default -> {
-                    // no family a cluster can use
+                    // A cluster cannot use any other address family.
                 }
             }
             entry = entry.get(ADDRESS, NEXT);
@@ -107,7 +114,10 @@ public final class NameResolver {
         return from.asSlice(offset, length).toArray(ValueLayout.JAVA_BYTE);
     }
 
-    /** All addresses of a name or numeric address, the preferred family first; empty if it has none in that family. */
+    /**
+     * Returns the addresses of a name or a numeric address, with the preferred family first. The list is empty if there
+     * is none in the permitted families.
+     */
     public static List<IpAddress> resolve(String name, Family family) {
         List<IpAddress> found = resolve(name);
         List<IpAddress> v4 = found.stream().filter(ip -> !ip.isV6()).toList();
@@ -127,10 +137,10 @@ public final class NameResolver {
     }
 
     /**
-     * The first address of a name as text, IPv4 before IPv6, for a process in which Java knows only /etc/hosts. An unknown name is returned as
-     * it is.
+     * Returns the first address of a name as text, preferring IPv4, for a process in which Java resolves only through
+     * /etc/hosts. An unknown name is returned unchanged.
      *
-     * @throws UnknownHostException as {@link #canonical} does
+     * @throws UnknownHostException in the same cases as {@link #canonical}
      */
     public static String numeric(String host) throws UnknownHostException {
         return IpAddress.parse(canonical(host)) != null
@@ -161,7 +171,7 @@ public final class NameResolver {
         return host;
     }
 
-    /** The name that getnameinfo(3) has for an address, or its numeric text. */
+    /** Returns the name that getnameinfo(3) finds for an address, or else its numeric form. */
     public static String nameOf(IpAddress address) {
         UdpAddress socketAddress = new UdpAddress(address, 0);
         try (Arena arena = Arena.ofConfined()) {

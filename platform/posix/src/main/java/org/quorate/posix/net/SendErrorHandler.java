@@ -1,13 +1,13 @@
 package org.quorate.posix.net;
 
-/** Learns which entries of a {@link UdpSendBatch} did not leave. */
+/** Is notified of the entries of a {@link UdpSendBatch} that could not be sent. */
 @FunctionalInterface
 public interface SendErrorHandler {
     /**
-     * The rest of this entry was dropped; later entries go on. EMSGSIZE means a datagram is larger than the device takes: the
-     * {@link SocketErrorQueue} tells the size.
+     * Reports that the rest of an entry was dropped. Later entries are still sent. EMSGSIZE means that a datagram is
+     * too large for the device; the {@link SocketErrorQueue} then reports the maximum size.
      *
-     * @param entry what {@link UdpSendBatch#add} returned
+     * @param entry the index that {@link UdpSendBatch#add} returned
      * @param errno see {@link org.quorate.posix.Errno}
      */
     void onSendError(int entry, UdpAddress destination, int errno);

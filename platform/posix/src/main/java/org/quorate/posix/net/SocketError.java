@@ -4,15 +4,15 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 
 /**
- * One entry of a socket's error queue: what became of a datagram sent earlier.
+ * An entry of a socket's error queue, which reports an error for a datagram sent earlier.
  *
  * @param errno see {@link org.quorate.posix.Errno}
- * @param origin who reported it
- * @param type ICMP type, 0..255, if {@code origin} is ICMP
- * @param code ICMP code, 0..255
- * @param info with EMSGSIZE the largest IP packet in bytes (ee_info), else 0
- * @param destination where the datagram was going, with port 0 for a local error of IPv4; {@code null} if the kernel
- *     does not say
+ * @param origin the source of the report
+ * @param type the ICMP type, 0 to 255, if {@code origin} is ICMP
+ * @param code the ICMP code, 0 to 255
+ * @param info for EMSGSIZE the maximum size of an IP packet in bytes (ee_info), otherwise 0
+ * @param destination the destination of the datagram, with port 0 for a local IPv4 error; {@code null} if the kernel
+ *     does not report it
  * @param offender the host that answered with ICMP; {@code null} for a local error
  */
 public record SocketError(
@@ -23,13 +23,13 @@ public record SocketError(
         int info,
         @Nullable UdpAddress destination,
         @Nullable IpAddress offender) {
-    /** Who found the error. */
+    /** The source of an error. */
     public enum Origin {
-        /** This machine, before anything was sent. */
+        /** This machine detected the error before sending. */
         LOCAL,
         ICMP,
         ICMP6,
-        /** Something this program did not ask for, such as a time stamp. */
+        /** The entry is something that this program did not request, such as a timestamp. */
         OTHER
     }
 }

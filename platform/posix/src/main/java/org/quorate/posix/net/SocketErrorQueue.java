@@ -38,8 +38,8 @@ import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
 /**
- * Reads what the kernel learned about datagrams sent earlier (spec 10 §11.2). To be read when epoll reports ERR, when a receive
- * reports an error and after a failed send. One queue reader serves all sockets of its owner.
+ * Reads the errors that the kernel has queued for datagrams sent earlier (spec 10 §11.2). Read the queue when epoll
+ * reports ERR, when a receive reports an error, and after a failed send. One instance serves all sockets of its owner.
  */
 public final class SocketErrorQueue implements AutoCloseable {
     private static final MethodHandle RECVMSG = Libc.function("recvmsg", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT);
@@ -78,7 +78,7 @@ public final class SocketErrorQueue implements AutoCloseable {
         header.set(LONG, MSG_CONTROL, control.address());
     }
 
-    /** The next error, oldest first, or {@code null} if there is none. Never blocks. */
+    /** Returns the oldest queued error, or {@code null} if there is none. It never blocks. */
     public @Nullable SocketError poll(UdpSocket socket) {
         name.fill((byte) 0);
         header.set(INT, MSG_NAMELEN, SIN6_BYTES);

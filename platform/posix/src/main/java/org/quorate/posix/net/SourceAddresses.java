@@ -16,8 +16,8 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.wire.Endian;
 
 /**
- * Turns the kernel's addresses into {@link IpAddress} objects, the same object for the same address as long as it stays in a
- * table of fixed size. A flood from forged addresses costs an allocation each, never more memory.
+ * Converts the kernel's socket addresses to {@link IpAddress} objects, which it caches in a table of fixed size. A
+ * flood from forged addresses costs one allocation each, but never grows the table.
  */
 final class SourceAddresses {
     private static final int SLOTS = 256;

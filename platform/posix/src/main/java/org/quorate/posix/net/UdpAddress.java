@@ -18,8 +18,8 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.wire.Endian;
 
 /**
- * An address and port in the form the kernel takes. Made once for each peer and link and then reused: sending to it encodes
- * nothing.
+ * An address and port in the kernel's encoding. An instance is created once per peer and link and then reused, so that
+ * sending needs no encoding.
  */
 public final class UdpAddress {
     private static final Endian HOST_ORDER =
@@ -29,10 +29,14 @@ public final class UdpAddress {
     private final int port;
     private final byte[] sockaddr;
 
-    /** @param port 0..65535; 0 lets the kernel choose when bound */
+    /**
+     * Creates an address.
+     *
+     * @param port 0 to 65535; binding to 0 lets the kernel choose
+     */
     public UdpAddress(IpAddress ip, int port) {
         if (port < 0 || port > 0xFFFF) {
-            throw new IllegalArgumentException("a port is 0..65535, not " + port);
+            throw new IllegalArgumentException("a port must be in 0..65535, not " + port);
         }
         this.ip = ip;
         this.port = port;
@@ -56,7 +60,7 @@ public final class UdpAddress {
         return port;
     }
 
-    /** A copy of the {@code sockaddr_in} or {@code sockaddr_in6}, for another process of this machine. */
+    /** Returns a copy of the {@code sockaddr_in} or {@code sockaddr_in6}, for another process on this machine. */
     public byte[] toSockaddr() {
         return sockaddr.clone();
     }
@@ -83,7 +87,7 @@ public final class UdpAddress {
         return 31 * ip.hashCode() + port;
     }
 
-    /** For example {@code 10.0.0.1:5405} or {@code [fd00::1]:5405}. */
+    /** Returns a text such as {@code 10.0.0.1:5405} or {@code [fd00::1]:5405}. */
     @Override
     public String toString() {
         return ip.isV6() ? "[" + ip + "]:" + port : ip + ":" + port;

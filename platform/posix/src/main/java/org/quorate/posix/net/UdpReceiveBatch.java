@@ -32,15 +32,15 @@ import org.quorate.posix.libc.Pages;
 import org.quorate.posix.libc.SocketStructures;
 
 /**
- * Receives many datagrams with one system call (recvmmsg), each slot holding one datagram or a whole run the kernel coalesced
- * (UDP_GRO). One batch serves all sockets of its owner. Allocates nothing in the steady state; memory of slots that were never
- * filled is never touched.
+ * Receives many datagrams with one system call (recvmmsg). Each slot holds one datagram, or a run of datagrams that the
+ * kernel coalesced (UDP_GRO). One batch serves all sockets of its owner. It does not allocate in the steady state, and
+ * never touches the memory of slots that were never filled.
  */
 public final class UdpReceiveBatch implements AutoCloseable {
     private static final MethodHandle RECVMMSG =
             Libc.function("recvmmsg", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT, ADDRESS);
 
-    /** No datagram and no coalesced run is larger. */
+    /** The size of a slot, which fits any datagram and any coalesced run. */
     private static final int SLOT_BYTES = 65536;
 
     private static final int NAME_BYTES = 32;
@@ -57,10 +57,14 @@ public final class UdpReceiveBatch implements AutoCloseable {
     private final MemorySegment controls;
     private boolean full;
 
-    /** @param slots most runs of datagrams one call takes, 1..1024; 64 KiB of address space each */
+    /**
+     * Creates a batch.
+     *
+     * @param slots the maximum number of runs that one call receives, 1 to 1024; each takes 64 KiB of address space
+     */
     public UdpReceiveBatch(int slots) {
         if (slots < 1 || slots > 1024) {
-            throw new IllegalArgumentException("1..1024 slots, not " + slots);
+            throw new IllegalArgumentException("the number of slots must be in 1..1024, not " + slots);
         }
         this.slots = slots;
         this.data = Pages.allocate(arena, (long) slots * SLOT_BYTES);
@@ -81,17 +85,18 @@ public final class UdpReceiveBatch implements AutoCloseable {
         }
     }
 
-    /** The kernel overwrites these with what it filled in. */
+    /** Resets the length fields, which the kernel overwrites with the lengths that it filled in. */
     private void rearm(long header) {
         headers.set(INT, header + MSG_NAMELEN, NAME_BYTES);
         headers.set(LONG, header + MSG_CONTROLLEN, CONTROL_BYTES);
     }
 
     /**
-     * Takes what is waiting, up to the number of slots, without blocking.
+     * Receives the waiting datagrams, up to the number of slots, without blocking.
      *
-     * @return datagrams handed over, 0 if none was waiting; or, negated, an errno: an asynchronous error the kernel reports
-     *     once, after which the socket's {@link SocketErrorQueue} tells more and receiving goes on
+     * @return the number of datagrams passed to the handler, 0 if none was waiting, or a negated errno. That is an
+     *     asynchronous error that the kernel reports once; the socket's {@link SocketErrorQueue} has the details, and
+     *     receiving can continue
      */
     public int receive(UdpSocket socket, DatagramHandler handler) {
         int received;
@@ -113,7 +118,7 @@ public final class UdpReceiveBatch implements AutoCloseable {
         return datagrams;
     }
 
-    /** Whether the last {@link #receive} filled every slot, so that more is probably waiting. */
+    /** Returns whether the last {@link #receive} filled every slot, so that more datagrams are probably waiting. */
     public boolean wasFull() {
         return full;
     }
@@ -139,7 +144,7 @@ public final class UdpReceiveBatch implements AutoCloseable {
         return datagrams;
     }
 
-    /** Size of the datagrams in a coalesced run, 0 for a lone datagram. */
+    /** Returns the size of the datagrams in a coalesced run, or 0 for a single datagram. */
     private int segmentSize(int slot, long header) {
         long length = headers.get(LONG, header + MSG_CONTROLLEN);
         if (length == 0) {

@@ -34,19 +34,20 @@ import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.Pages;
 
 /**
- * Collects datagrams for one socket and sends them with as few system calls as possible: runs of one size to one destination
- * become one message with UDP_SEGMENT, all messages go out in one sendmmsg. On the wire it is the same datagrams in the same
- * order as sent singly. Allocates nothing.
+ * Collects datagrams for one socket and sends them with as few system calls as possible. A run of equally sized
+ * datagrams to one destination becomes one message with UDP_SEGMENT, and all messages go out in one sendmmsg. The
+ * datagrams and their order on the wire are the same as if they were sent one by one. It does not allocate.
  *
- * <p>Vocabulary: an <em>entry</em> is one call of {@link #add}; a <em>message</em> is one element of sendmmsg, holding one or
- * more whole datagrams of one or more consecutive entries; the bytes of all entries lie one after the other in one buffer.
+ * <p>An <em>entry</em> is one call of {@link #add}. A <em>message</em> is one element of sendmmsg, and holds one or
+ * more whole datagrams of one or more consecutive entries. The bytes of all entries are stored contiguously in one
+ * buffer.
  */
 public final class UdpSendBatch implements AutoCloseable {
-    /** Returned by {@link #add} when the entry does not fit before a flush. */
+    /** The result of {@link #add} if the entry does not fit until the batch is flushed. */
     public static final int FULL = -1;
-    /** Largest UDP payload over IPv4; also the most bytes one segmented message may hold. */
+    /** The maximum UDP payload over IPv4, which is also the maximum size of a segmented message. */
     public static final int MAX_PAYLOAD_BYTES = 65507;
-    /** UDP_MAX_SEGMENTS of every kernel that has UDP_SEGMENT. */
+    /** The number of segments (UDP_MAX_SEGMENTS) that every kernel with UDP_SEGMENT supports. */
     public static final int MAX_SEGMENTS = 64;
 
     private static final MethodHandle SENDMMSG =
@@ -60,8 +61,9 @@ public final class UdpSendBatch implements AutoCloseable {
     private static final int SEGMENT_CMSG_BYTES = CMSG_DATA + 2;
 
     /**
-     * With the error queue on, a send may fail with an error that an earlier datagram caused elsewhere (an ICMP answer). The
-     * error is cleared by being reported, so an error is this datagram's own only if it comes again.
+     * The number of attempts per datagram. With the error queue enabled, a send may fail with an error that an earlier
+     * datagram to another destination caused (an ICMP reply). Reporting clears the error, so it belongs to this
+     * datagram only if it recurs.
      */
     private static final int ATTEMPTS = 3;
 
@@ -83,7 +85,7 @@ public final class UdpSendBatch implements AutoCloseable {
     private final MemorySegment vectors;
     private final MemorySegment names;
     private final MemorySegment controls;
-    /** Whose address lies in the message's name, which is left there for the next use. */
+    /** The destination whose address is stored in each message's name field, where it is left for reuse. */
     private final @Nullable UdpAddress[] messageDestination;
 
     private final int[] messageStart;
@@ -91,16 +93,19 @@ public final class UdpSendBatch implements AutoCloseable {
     private final int[] messageSegment;
     private final int[] messageFirstEntry;
     private int messages;
-    /** The first message not yet sent. */
+    /** The index of the first message that has not been sent. */
     private int head;
 
     /**
-     * @param capacityBytes bytes that can wait, at least {@link #MAX_PAYLOAD_BYTES}
-     * @param maxMessages messages and entries that can wait, 1 or more
+     * Creates a batch.
+     *
+     * @param capacityBytes the number of bytes that can be queued, at least {@link #MAX_PAYLOAD_BYTES}
+     * @param maxMessages the number of messages and of entries that can be queued, 1 or more
      */
     public UdpSendBatch(UdpSocket socket, int capacityBytes, int maxMessages) {
         if (capacityBytes < MAX_PAYLOAD_BYTES || maxMessages < 1) {
-            throw new IllegalArgumentException("too small: " + capacityBytes + " bytes, " + maxMessages + " messages");
+            throw new IllegalArgumentException(
+                    "the send batch is too small: " + capacityBytes + " bytes, " + maxMessages + " messages");
         }
         this.socket = socket;
         this.capacityBytes = capacityBytes;
@@ -121,23 +126,25 @@ public final class UdpSendBatch implements AutoCloseable {
     }
 
     /**
-     * Adds {@code length} bytes as one or more datagrams: pieces of {@code segmentSize} bytes, the last possibly shorter. The
-     * bytes are copied.
+     * Adds {@code length} bytes as one or more datagrams of {@code segmentSize} bytes, of which the last may be
+     * shorter. The bytes are copied.
      *
-     * @param destination of the socket's family; reuse the object, comparing is then quick
+     * @param destination an address of the socket's family; reusing the object makes the comparison fast
      * @param segmentSize 1 or more; at least {@code length} for a single datagram
-     * @return the entry's index, counted from the last time the batch was empty; or {@link #FULL}: flush and add again
-     * @throws IllegalArgumentException if it would not even fit an empty batch
+     * @return the entry's index, counted from the last time that the batch was empty, or {@link #FULL}, in which case
+     *     the caller must flush and add again
+     * @throws IllegalArgumentException if the entry would not even fit into an empty batch
      */
     public int add(UdpAddress destination, byte[] buffer, int offset, int length, int segmentSize) {
         if (segmentSize < 1) {
-            throw new IllegalArgumentException("segment size " + segmentSize);
+            throw new IllegalArgumentException("invalid segment size " + segmentSize);
         }
         int segment = Math.min(segmentSize, length);
         int perMessage = bytesPerMessage(segment);
         int needed = length == 0 ? 1 : Math.ceilDiv(length, perMessage);
         if (length > capacityBytes || needed > maxMessages) {
-            throw new IllegalArgumentException(length + " bytes in segments of " + segmentSize + " never fit");
+            throw new IllegalArgumentException(
+                    length + " bytes in segments of " + segmentSize + " exceed the capacity of the batch");
         }
         if (entries == maxEntries || messages + needed > maxMessages || length > capacityBytes - dataEnd) {
             return FULL;
@@ -161,7 +168,10 @@ public final class UdpSendBatch implements AutoCloseable {
         return entry;
     }
 
-    /** A whole number of segments, except that a lone segment may be larger than anything that can be sent. */
+    /**
+     * Returns the maximum size of a message. It is a whole number of segments, and a single segment may be larger than
+     * anything that can be sent.
+     */
     private int bytesPerMessage(int segment) {
         if (segment == 0 || !socket.segmentationOffload()) {
             return segment;
@@ -169,7 +179,7 @@ public final class UdpSendBatch implements AutoCloseable {
         return Math.max(segment, segment * Math.min(MAX_SEGMENTS, MAX_PAYLOAD_BYTES / segment));
     }
 
-    /** How many more bytes may join the last message: 0, or a whole number of its segments. */
+    /** Returns how many more bytes may be appended to the last message: 0, or a whole number of its segments. */
     private int roomInLastMessage(UdpAddress destination, int segment, int rest) {
         int last = messages - 1;
         if (last < head || !destination.equals(messageDestination[last]) || !socket.segmentationOffload()) {
@@ -207,7 +217,7 @@ public final class UdpSendBatch implements AutoCloseable {
         place(last, messageStart[last], messageLength[last] + moreBytes);
     }
 
-    /** Says which bytes a message holds, and with UDP_SEGMENT how they are cut if there is more than one datagram. */
+    /** Sets the bytes that a message holds and, if it has more than one datagram, its UDP_SEGMENT size. */
     private void place(int message, int start, int length) {
         messageStart[message] = start;
         messageLength[message] = length;
@@ -233,10 +243,10 @@ public final class UdpSendBatch implements AutoCloseable {
     }
 
     /**
-     * Sends what was added, in order.
+     * Sends the queued datagrams in order.
      *
-     * @return 0 when the batch is empty again; else EAGAIN (wait until the socket is writable), ENOBUFS or ENOMEM (try again
-     *     a little later): what is left stays, in order, and more may be added
+     * @return 0 if the batch is empty again; otherwise EAGAIN (wait until the socket is writable), or ENOBUFS or ENOMEM
+     *     (retry shortly). The unsent datagrams then stay queued in order, and more may be added
      */
     public int flush(SendErrorHandler errors) {
         int attempt = 1;
@@ -282,10 +292,11 @@ public final class UdpSendBatch implements AutoCloseable {
     }
 
     /**
-     * Sends the datagrams of the first message one by one, because the kernel refused them together: either one of them is too
-     * large, or this device cannot segment.
+     * Sends the datagrams of the first message one by one, because the kernel refused them as a whole: either one of
+     * them is too large, or the device cannot segment.
      *
-     * @return 0, or the transient error that stopped it, with the message reduced to what is left
+     * @return 0, or the transient error that stopped the sending, in which case the message is reduced to the unsent
+     *     part
      */
     private int sendSingly(int segmentedErrno, SendErrorHandler errors) {
         int message = head;
@@ -340,7 +351,7 @@ public final class UdpSendBatch implements AutoCloseable {
         return entry;
     }
 
-    /** Reports an entry and forgets its remaining bytes, in this message and those after it. */
+    /** Reports a failed entry and discards its remaining bytes, in this message and the following ones. */
     private void drop(int entry, int errno, SendErrorHandler errors) {
         int end = entryEnd[entry];
         do {
@@ -364,8 +375,9 @@ public final class UdpSendBatch implements AutoCloseable {
     }
 
     /**
-     * Without fragmentation EMSGSIZE may be the answer to an earlier datagram. With it the segments, each of which is cut when it is
-     * sent alone, are larger than a packet, and the kernel does not do both.
+     * Returns whether the error means that the kernel refuses to segment. If fragmentation is forbidden, EMSGSIZE may
+     * refer to an earlier datagram. If it is allowed, EMSGSIZE means that the segments are larger than a packet: each
+     * would be fragmented if sent alone, but the kernel does not both segment and fragment.
      */
     private boolean isRefusalOfSegmentation(int errno) {
         return (errno == Errno.EMSGSIZE && socket.isFragmenting())

@@ -22,11 +22,11 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * One UDP socket of a link, with the options of spec 10 §11.1 for knet: used for sending ({@link UdpSendBatch}) and receiving
- * ({@link UdpReceiveBatch}), with an error queue ({@link SocketErrorQueue}). Non-blocking.
+ * A non-blocking UDP socket of a link, with knet's socket options (spec 10 §11.1). It is used for sending
+ * ({@link UdpSendBatch}) and receiving ({@link UdpReceiveBatch}), and has an error queue ({@link SocketErrorQueue}).
  */
 public final class UdpSocket implements AutoCloseable {
-    /** Bytes asked for each of the two socket buffers. */
+    /** The requested size of each of the two socket buffers, in bytes. */
     public static final int BUFFER_BYTES = 8 * 1024 * 1024;
 
     static final int SOL_UDP = 17;
@@ -53,16 +53,16 @@ public final class UdpSocket implements AutoCloseable {
 
     private static final int PRIORITY_INTERACTIVE = 6;
     private static final int TOS_LOW_DELAY = 0x10;
-    /** Never set DF, so that routers of IPv4 may cut, too. */
+    /** Never sets DF, so that IPv4 routers may also fragment. */
     private static final int PMTUDISC_DONT = 0;
-    /** Set DF but ignore the cached path MTU: discovering it is knet's own work. */
+    /** Sets DF but ignores the cached path MTU, because knet discovers the MTU itself. */
     private static final int PMTUDISC_PROBE = 3;
 
-    /** Who cuts a datagram that is larger than what the path carries in one packet. */
+    /** Determines what happens to a datagram that is larger than the path MTU. */
     public enum Fragmentation {
-        /** Nobody: such a datagram is refused with EMSGSIZE, or lost on the way with an entry in the error queue. */
+        /** The datagram is refused with EMSGSIZE, or dropped on the path with an entry in the error queue. */
         FORBIDDEN,
-        /** The kernel, and the receiver's puts it together again. */
+        /** The kernel fragments the datagram, and the receiver's kernel reassembles it. */
         BY_KERNEL
     }
 
@@ -88,17 +88,24 @@ public final class UdpSocket implements AutoCloseable {
         this.receiveOffload = receiveOffload;
     }
 
-    /** Opens and binds, using the kernel's offloads where it has them. The address need not exist yet. */
+    /**
+     * Opens and binds a socket, using the kernel's offloads where they are available. The local address need not exist
+     * yet.
+     */
     public static UdpSocket open(UdpAddress local, Fragmentation fragmentation) throws PosixException {
         return open(local, fragmentation, true);
     }
 
-    /** @param offload false never uses UDP_SEGMENT and UDP_GRO, for comparison and for broken drivers */
+    /**
+     * Opens and binds a socket.
+     *
+     * @param offload false disables UDP_SEGMENT and UDP_GRO, for comparisons and for broken drivers
+     */
     public static UdpSocket open(UdpAddress local, Fragmentation fragmentation, boolean offload) throws PosixException {
         return open(local, fragmentation, offload, fd -> {});
     }
 
-    /** A socket with which a {@link MulticastGroup} has to do. The kernel cuts its datagrams where it must. */
+    /** Opens a socket for a {@link MulticastGroup}. The kernel fragments its datagrams where necessary. */
     static UdpSocket openForGroup(UdpAddress local, Preparation preparation) throws PosixException {
         return open(local, Fragmentation.BY_KERNEL, true, preparation);
     }
@@ -131,7 +138,7 @@ public final class UdpSocket implements AutoCloseable {
             }
             preparation.prepare(fd);
             bind(fd, local);
-            // Setting the default segment size to 0 changes nothing and tells whether the kernel knows the option.
+            // Setting the default segment size to 0 changes nothing and shows whether the kernel supports the option.
             boolean segments = offload && Descriptor.trySetOption(fd, SOL_UDP, UDP_SEGMENT, 0) == 0;
             boolean coalesces = offload && Descriptor.trySetOption(fd, SOL_UDP, UDP_GRO, 1) == 0;
             UdpAddress bound = new UdpAddress(local.ip(), boundPort(fd));
@@ -156,7 +163,7 @@ public final class UdpSocket implements AutoCloseable {
         }
     }
 
-    /** As far as this process may. */
+    /** Enlarges the receive buffer as far as this process is allowed to. */
     static void enlargeReceiveBuffer(int fd) throws PosixException {
         sizeBuffer(fd, CappedBuffer.SO_RCVBUF, SO_RCVBUFFORCE, new ArrayList<>());
     }
@@ -166,7 +173,7 @@ public final class UdpSocket implements AutoCloseable {
         String name = option == CappedBuffer.SO_RCVBUF ? "SO_RCVBUF" : "SO_SNDBUF";
         Descriptor.setOption(fd, SOL_SOCKET, option, BUFFER_BYTES, name);
         if (Descriptor.getIntOption(fd, SOL_SOCKET, option, name) / 2 < BUFFER_BYTES) {
-            // Needs CAP_NET_ADMIN; whether it worked is seen below.
+            // This needs CAP_NET_ADMIN. The result is checked below.
             int ignored = Descriptor.trySetOption(fd, SOL_SOCKET, forceOption, BUFFER_BYTES);
         }
         int actual = Descriptor.getIntOption(fd, SOL_SOCKET, option, name);
@@ -202,22 +209,26 @@ public final class UdpSocket implements AutoCloseable {
         }
     }
 
-    /** For an epoll set. */
+    /** Returns the descriptor to register with epoll. */
     public int fd() {
         return fd;
     }
 
-    /** The address bound to, with the port the kernel chose if 0 was asked for. */
+    /** Returns the bound address, with the port that the kernel chose if port 0 was requested. */
     public UdpAddress local() {
         return local;
     }
 
-    /** Whether the other address is of this socket's family, so that it can be sent to. */
+    /** Returns whether the address has this socket's family, so that the socket can send to it. */
     public boolean canReach(IpAddress address) {
         return address.isV6() == local.ip().isV6();
     }
 
-    /** @param dscp class of traffic (RFC 2474) of what is sent from now on, 0..63 */
+    /**
+     * Sets the traffic class of the datagrams sent from now on.
+     *
+     * @param dscp the DSCP value (RFC 2474), 0 to 63
+     */
     public void setDscp(int dscp) throws PosixException {
         if (local.ip().isV6()) {
             Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_TCLASS, dscp << 2, "IPV6_TCLASS");
@@ -226,22 +237,30 @@ public final class UdpSocket implements AutoCloseable {
         }
     }
 
-    /** Buffers that stayed smaller than asked for, even with the privileged option; empty when all is well. */
+    /**
+     * Returns the buffers that stayed smaller than requested, even with the privileged option. The list is normally
+     * empty.
+     */
     public List<CappedBuffer> cappedBuffers() {
         return cappedBuffers;
     }
 
-    /** Whether one call can send many datagrams of one size (UDP_SEGMENT). Turns false when a device turns out unable. */
+    /**
+     * Returns whether one call can send many datagrams of the same size (UDP_SEGMENT). It becomes false if a device
+     * turns out not to support that.
+     */
     public boolean segmentationOffload() {
         return segmentationOffload;
     }
 
-    /** Whether the kernel hands over runs of datagrams in one piece (UDP_GRO). */
+    /** Returns whether the kernel delivers runs of datagrams in one piece (UDP_GRO). */
     public boolean receiveOffload() {
         return receiveOffload;
     }
 
-    /** Whether EMSGSIZE means that a datagram is too large for UDP itself. */
+    /**
+     * Returns whether the kernel fragments, in which case EMSGSIZE means that a datagram is too large for UDP itself.
+     */
     boolean isFragmenting() {
         return fragmentation == Fragmentation.BY_KERNEL;
     }

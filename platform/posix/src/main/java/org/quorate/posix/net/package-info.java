@@ -1,4 +1,4 @@
-/** UDP in batches with segmentation offload, its error queue, interfaces and names. */
+/** Provides batched UDP with segmentation offload, the socket error queue, network interfaces and name resolution. */
 @NullMarked
 package org.quorate.posix.net;
 

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Users and groups by name, from whatever database the system uses. */
+/** Looks up users and groups by name in whichever database the system uses. */
 public final class Accounts {
     private static final MethodHandle GETPWNAM = Libc.function("getpwnam", ADDRESS, ADDRESS);
     private static final MethodHandle GETGRNAM = Libc.function("getgrnam", ADDRESS, ADDRESS);
@@ -18,27 +18,30 @@ public final class Accounts {
     private static final MethodHandle GETEUID = Libc.function("geteuid", JAVA_INT);
     private static final MethodHandle GETEGID = Libc.function("getegid", JAVA_INT);
 
-    /** struct passwd: name, password, uid, gid; struct group: name, password, gid. */
+    /** The offset of the ID in struct passwd (name, password, uid, gid) and in struct group (name, password, gid). */
     private static final long ID_OFFSET = 16;
 
     private Accounts() {}
 
-    /** The user's uid, or empty if there is no such user. May read files or ask the network. */
+    /**
+     * Returns the user's UID, or an empty result if there is no such user. The lookup may read files or query the
+     * network.
+     */
     public static OptionalInt uidOf(String user) {
         return lookUp(GETPWNAM, user);
     }
 
-    /** The group's gid, or empty if there is no such group. */
+    /** Returns the group's GID, or an empty result if there is no such group. */
     public static OptionalInt gidOf(String group) {
         return lookUp(GETGRNAM, group);
     }
 
-    /** Uid with whose rights this process acts. */
+    /** Returns the effective UID of this process. */
     public static int effectiveUser() {
         return own(GETEUID);
     }
 
-    /** Gid with whose rights this process acts. */
+    /** Returns the effective GID of this process. */
     public static int effectiveGroup() {
         return own(GETEGID);
     }
@@ -51,7 +54,7 @@ public final class Accounts {
         }
     }
 
-    // The functions return static memory.
+    // This is synchronized because the functions return static memory.
     private static synchronized OptionalInt lookUp(MethodHandle function, String name) {
         MemorySegment found;
         try (Arena arena = Arena.ofConfined()) {

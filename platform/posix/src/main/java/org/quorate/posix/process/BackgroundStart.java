@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes the place of {@code fork} for a daemon that goes into the background. A JVM cannot fork, so it runs its own command line again
- * and waits until that process reports how its start went.
+ * Replaces {@code fork} for a daemon that goes into the background. A JVM cannot fork, so it runs its own command line
+ * again and waits until that process reports the result of its startup.
  */
 public final class BackgroundStart {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
@@ -19,20 +19,20 @@ public final class BackgroundStart {
     private BackgroundStart() {}
 
     /**
-     * Starts this process's command line again, in a new session, with the same standard input and standard error. There is no timeout:
-     * the call returns when the new process closes its standard output or exits.
+     * Starts this process's command line again, in a new session, with the same standard input and standard error.
+     * There is no timeout: the call returns when the new process closes its standard output or exits.
      *
-     * @param jvmOptions are put in front of the JVM's present options
-     * @param arguments are put behind the program's present arguments
+     * @param jvmOptions options to insert before the JVM's current options
+     * @param arguments arguments to append to the program's current arguments
      * @return what the new process has written to its standard output
      * @throws IOException if {@code /proc} is not mounted or {@code setsid} cannot be run
      */
     public static String run(List<String> jvmOptions, List<String> arguments) throws IOException {
-        // ProcessBuilder encodes the words with this charset, too.
+        // ProcessBuilder encodes the arguments with this charset, too.
         String line =
                 new String(Files.readAllBytes(COMMAND_LINE), Charset.forName(System.getProperty("sun.jnu.encoding")));
         List<String> words = new ArrayList<>(List.of(line.split("\0", -1)));
-        // A NUL ends each word, so the last piece is no word.
+        // Each argument ends with a NUL, so the last piece is not an argument.
         words.removeLast();
         words.addAll(1, jvmOptions);
         words.addAll(arguments);

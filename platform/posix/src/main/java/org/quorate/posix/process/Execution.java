@@ -14,21 +14,25 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Becoming another program: it has this process's number, terminal and streams, and nobody has to pass signals on. */
+/**
+ * Replaces this process with another program (exec). The program keeps the process ID, the terminal and the streams, so
+ * no signals have to be forwarded.
+ */
 public final class Execution {
     private static final MethodHandle EXECVP = Libc.function("execvp", JAVA_INT, ADDRESS, ADDRESS);
     private static final MethodHandle SIGMASK = Libc.function("pthread_sigmask", JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
 
     private static final int SIG_SETMASK = 2;
-    /** Of a {@code sigset_t}. */
+    /** The size of a {@code sigset_t}, in bytes. */
     private static final int SIGNAL_SET_BYTES = 128;
 
     private Execution() {}
 
     /**
-     * Returns only by throwing.
+     * Executes the program. This method never returns normally.
      *
-     * @param words the program, looked for in {@code PATH}, and its arguments; bytes as {@link SurrogateEscape} writes them
+     * @param words the program, which is looked up in {@code PATH}, and its arguments; they are converted to bytes with
+     *     {@link SurrogateEscape}
      */
     public static PosixException become(List<String> words) throws PosixException {
         CallState state = CallState.ofThread();
@@ -38,7 +42,7 @@ public final class Execution {
                 arguments.setAtIndex(ADDRESS, i, terminated(arena, words.get(i)));
             }
             arguments.setAtIndex(ADDRESS, words.size(), MemorySegment.NULL);
-            // the virtual machine blocks signals that the program has to get
+            // The JVM blocks signals that the new program must receive.
             MemorySegment none = arena.allocate(SIGNAL_SET_BYTES, JAVA_LONG.byteSize());
             MemorySegment before = arena.allocate(SIGNAL_SET_BYTES, JAVA_LONG.byteSize());
             int _ = (int) SIGMASK.invokeExact(state.segment(), SIG_SETMASK, none, before);

@@ -11,7 +11,7 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Keeps the process in memory, so that a swapping machine does not lose its token (spec 50 §2.4). */
+/** Locks the process in memory, so that swapping does not cause a token loss (spec 50 §2.4). */
 public final class MemoryLock {
     private static final MethodHandle SETRLIMIT = Libc.function("setrlimit", JAVA_INT, JAVA_INT, ADDRESS);
     private static final MethodHandle MLOCKALL = Libc.function("mlockall", JAVA_INT, JAVA_INT);
@@ -25,7 +25,7 @@ public final class MemoryLock {
 
     private MemoryLock() {}
 
-    /** Lifts RLIMIT_MEMLOCK; without this locking fails, or later allocations do. */
+    /** Removes the RLIMIT_MEMLOCK limit. Without this, either the locking or later allocations fail. */
     public static void unlimit() throws PosixException {
         CallState state = CallState.ofThread();
         int result;
@@ -41,8 +41,8 @@ public final class MemoryLock {
     }
 
     /**
-     * Locks every page from the moment it is first touched. Not earlier: a virtual machine reserves far more than it uses, and
-     * locking all of it would multiply the resident size.
+     * Locks each page when it is first touched. Pages are not locked earlier, because a JVM reserves far more memory
+     * than it uses, and locking all of it would multiply the resident size.
      */
     public static void lockAll() throws PosixException {
         CallState state = CallState.ofThread();

@@ -17,14 +17,14 @@ import org.quorate.posix.function.FunctionPointers;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** Asks Linux-PAM whether a user may log in with a password: pam_start(3), pam_conv(3). */
+/** Checks with Linux-PAM whether a user may log in with a password; see pam_start(3) and pam_conv(3). */
 public final class Pam {
     private static final int SUCCESS = 0;
     private static final int BUF_ERR = 5;
     private static final int PROMPT_ECHO_OFF = 1;
     private static final int RHOST = 4;
     private static final int DISALLOW_NULL_AUTHTOK = 1;
-    /** struct pam_response: a pointer, then an int. */
+    /** The size of struct pam_response, which is a pointer followed by an int. */
     private static final long RESPONSE_BYTES = 16;
 
     private static final MethodHandle CALLOC = Libc.function("calloc", ADDRESS, JAVA_LONG, JAVA_LONG);
@@ -33,11 +33,11 @@ public final class Pam {
     private Pam() {}
 
     /**
-     * Takes the seconds that the machine's rules give a wrong password.
+     * Authenticates a user. For a wrong password, the call takes as many seconds as the machine's PAM rules impose.
      *
-     * @param service a file in /etc/pam.d
-     * @param remoteHost for its rules and its log
-     * @return why not; {@code null} if the password is right and the account may be used
+     * @param service the name of a file in /etc/pam.d
+     * @param remoteHost the client's host, for PAM's rules and log
+     * @return the reason for the refusal, or {@code null} if the password is correct and the account may be used
      */
     public static @Nullable String objection(String service, String user, String password, String remoteHost) {
         if (password.isEmpty() || password.indexOf(0) >= 0) {
@@ -69,7 +69,7 @@ public final class Pam {
                     conversation,
                     started);
             if (status != SUCCESS) {
-                return "pam_start has failed with " + status;
+                return "pam_start failed with status " + status;
             }
             MemorySegment handle = started.get(ADDRESS, 0);
             status = (int) call(pam, "pam_set_item", int.class, handle, RHOST, arena.allocateFrom(remoteHost));
@@ -95,7 +95,7 @@ public final class Pam {
     }
 
     /** Answers each hidden prompt with the password. PAM frees the answers. */
-    @SuppressWarnings("UnusedMethod") // PAM calls it
+    @SuppressWarnings("UnusedMethod") // PAM calls this method.
     private static int converse(int count, MemorySegment messages, MemorySegment answers, MemorySegment password) {
         try {
             MemorySegment state = CallState.ofThread().segment();

@@ -16,8 +16,9 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * Processor time for the thread that carries the token (spec 50 §2.4). On Linux scheduling belongs to the thread: call these
- * from the event loop's own. Threads it starts afterwards inherit the policy; those of the virtual machine keep theirs.
+ * Sets the CPU scheduling of the thread that handles the token (spec 50 §2.4). On Linux, scheduling is per thread, so
+ * call these methods from the event loop's thread. Threads that it starts afterwards inherit the policy; the JVM's
+ * threads keep theirs.
  */
 public final class Scheduling {
     private static final MethodHandle SCHED_GET_PRIORITY_MAX =
@@ -37,7 +38,7 @@ public final class Scheduling {
 
     private Scheduling() {}
 
-    /** The highest real-time priority, 99 on Linux. */
+    /** Returns the highest real-time priority, which is 99 on Linux. */
     public static int maxRoundRobinPriority() {
         try {
             return (int) SCHED_GET_PRIORITY_MAX.invokeExact(CallState.ofThread().segment(), SCHED_RR);
@@ -49,13 +50,13 @@ public final class Scheduling {
     /**
      * Puts the calling thread under SCHED_RR.
      *
-     * @param priority 1..{@link #maxRoundRobinPriority}
+     * @param priority from 1 to {@link #maxRoundRobinPriority}
      */
     public static void roundRobin(int priority) throws PosixException {
         schedule("sched_setscheduler SCHED_RR " + priority, SCHED_RR, priority);
     }
 
-    /** Puts the calling thread back under the ordinary policy. */
+    /** Puts the calling thread back under the default policy, SCHED_OTHER. */
     public static void ordinary() throws PosixException {
         schedule("sched_setscheduler SCHED_OTHER", SCHED_OTHER, 0);
     }
@@ -74,7 +75,7 @@ public final class Scheduling {
         }
     }
 
-    /** Whether the calling thread runs under SCHED_RR. */
+    /** Returns whether the calling thread runs under SCHED_RR. */
     public static boolean isRoundRobin() {
         try {
             return (int) SCHED_GETSCHEDULER.invokeExact(CallState.ofThread().segment(), THIS_THREAD) == SCHED_RR;
@@ -86,7 +87,7 @@ public final class Scheduling {
     /**
      * Sets the calling thread's nice value.
      *
-     * @param nice the kernel clamps it to -20..19
+     * @param nice the value, which the kernel clamps to -20..19
      */
     public static void nice(int nice) throws PosixException {
         CallState state = CallState.ofThread();
@@ -101,7 +102,7 @@ public final class Scheduling {
         }
     }
 
-    /** How far {@link #moveToRootCgroup} came; each failure has its own log line. */
+    /** The result of {@link #moveToRootCgroup}. Each failure has its own log message. */
     public enum CgroupMove {
         DONE,
         CANNOT_OPEN,

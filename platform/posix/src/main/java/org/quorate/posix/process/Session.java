@@ -14,8 +14,8 @@ import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
 /**
- * What a process does to become a daemon, except fork: a virtual machine cannot fork, so whoever starts it in the background
- * starts a new process.
+ * Provides the steps by which a process becomes a daemon, except fork. A JVM cannot fork, so going into the background
+ * means starting a new process.
  */
 public final class Session {
     private static final MethodHandle SETSID = Libc.function("setsid", JAVA_INT);
@@ -29,7 +29,7 @@ public final class Session {
 
     private Session() {}
 
-    /** Leaves the terminal. Fails with EPERM for a process group's leader. */
+    /** Starts a new session, which detaches from the terminal. It fails with EPERM for a process group leader. */
     public static void start() throws PosixException {
         CallState state = CallState.ofThread();
         int result;
@@ -46,7 +46,7 @@ public final class Session {
     /**
      * Sets the file mode creation mask.
      *
-     * @return the one before
+     * @return the previous mask
      */
     public static int umask(int mask) {
         try {
@@ -78,9 +78,9 @@ public final class Session {
     }
 
     /**
-     * Makes an open descriptor the standard output, under its number.
+     * Makes an open descriptor the standard output.
      *
-     * @param fd closed by this
+     * @param fd the descriptor, which this method closes
      */
     public static void standardOutput(int fd) throws PosixException {
         duplicate(fd, STANDARD_OUTPUT);
@@ -101,9 +101,10 @@ public final class Session {
     }
 
     /**
-     * The name ps and top show, instead of {@code java}. prctl(PR_SET_NAME) would name the calling thread only.
+     * Sets the name that ps and top show instead of {@code java}. prctl(PR_SET_NAME) would rename only the calling
+     * thread.
      *
-     * @param name the kernel keeps 15 bytes
+     * @param name the name, of which the kernel keeps 15 bytes
      */
     public static void nameProcess(String name) throws IOException {
         Files.writeString(Path.of("/proc/self/comm"), name);

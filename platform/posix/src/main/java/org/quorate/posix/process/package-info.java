@@ -1,4 +1,4 @@
-/** What a daemon asks of the kernel for itself: scheduling, locked memory, session, accounts. */
+/** Controls a daemon's own process: scheduling, memory locking, the session and account lookups. */
 @NullMarked
 package org.quorate.posix.process;
 

@@ -88,7 +88,10 @@ class EventsTest {
         }
     }
 
-    /** Without those that whoever started us lets be ignored, as nohup does with HUP: the virtual machine leaves them so. */
+    /**
+     * Returns the signals that can be received. It omits those that the parent process set to be ignored, as nohup does
+     * with HUP, because the JVM leaves them ignored.
+     */
     private static List<ProcessSignal> heard() throws IOException {
         long ignored = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("SigIgn:"))

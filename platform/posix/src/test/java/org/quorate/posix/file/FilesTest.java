@@ -114,7 +114,7 @@ class FilesTest {
         assertThat(outcome).isInstanceOf(LockFile.Outcome.Acquired.class);
         assertThat(mode(file)).isEqualTo("rw-r-----");
         assertThat(otherProcess(file)).isEqualTo("AlreadyRunning");
-        // Last, because reading the file here closes a descriptor of it and so gives up the lock.
+        // This comes last, because reading the file here closes a descriptor of it and thereby releases the lock.
         assertThat(file).hasContent(ProcessHandle.current().pid() + "\n");
         ((LockFile.Outcome.Acquired) outcome).lock().close();
         assertThat(file).doesNotExist();
@@ -143,7 +143,7 @@ class FilesTest {
         }
     }
 
-    /** Another process that wants the lock. */
+    /** Tries to take the lock from another process. */
     static final class LockAttempt {
         private LockAttempt() {}
 

@@ -75,7 +75,7 @@ class LocalSocketsTest {
         }
     }
 
-    /** A bound datagram socket, as systemd and the log daemon have. */
+    /** Returns a bound datagram socket like those of systemd and the syslog daemon. */
     private static int receiver(UnixAddress address) throws PosixException {
         int fd = Descriptor.socket(UnixSocket.AF_UNIX, SocketStructures.SOCK_DGRAM, 0);
         try (java.lang.foreign.Arena arena = java.lang.foreign.Arena.ofConfined()) {

@@ -11,7 +11,7 @@ import org.quorate.posix.Errno;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.net.UdpSocket.Fragmentation;
 
-/** What a datagram that knows nothing of packets needs: it arrives whole, however small the MTU. */
+/** Checks that with kernel fragmentation a datagram arrives whole, however small the MTU is. */
 class KernelFragmentationTest {
     private static final int MTU = 1280;
     private static final long PATIENCE_NANOS = 60_000_000_000L;
@@ -35,7 +35,8 @@ class KernelFragmentationTest {
         try (UdpSocket from = UdpSocket.open(any, Fragmentation.BY_KERNEL, offload);
                 UdpSocket to = UdpSocket.open(any, Fragmentation.BY_KERNEL, offload);
                 UdpSendBatch sender = new UdpSendBatch(from, 1 << 18, 64)) {
-            // a run of one size, as a busy ring sends it, then a single one, and one that UDP itself cannot carry
+            // This sends a run of one size, as a busy ring does, then a single datagram, and then one that is too large
+            // for UDP.
             sender.add(to.local(), bytes, 0, 10 * 1455, 1455);
             sender.add(to.local(), bytes, 10 * 1455, 9000, 9000);
             sender.add(to.local(), bytes, 0, 70_000, 70_000);

@@ -38,7 +38,7 @@ class NamesTest {
                 .isEmpty();
     }
 
-    /** The virtual machine remembers answers for 30 s and failures for 10 s. */
+    /** The JVM would cache answers for 30 s and failures for 10 s. */
     @Test
     void everyQuestionAsksTheSystem(@TempDir Path directory) throws Exception {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
@@ -65,7 +65,7 @@ class NamesTest {
         assertThat(said).isEqualTo("[] [10.77.0.2] [10.77.0.22, fd00::22] moved\n");
     }
 
-    /** Asks for one name while /etc/hosts changes. */
+    /** Resolves one name repeatedly while /etc/hosts changes. */
     static final class ChangingHosts {
         private ChangingHosts() {}
 

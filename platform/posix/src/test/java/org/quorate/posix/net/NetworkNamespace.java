@@ -9,14 +9,16 @@ import org.junit.jupiter.api.Assumptions;
 import org.quorate.posix.libc.CallState;
 import org.quorate.posix.libc.Libc;
 
-/** A network of one's own for a test: it belongs to one thread and vanishes with its last socket. */
+/** A private network namespace for a test. It belongs to one thread and disappears with its last socket. */
 final class NetworkNamespace {
     private static final MethodHandle UNSHARE = Libc.function("unshare", JAVA_INT, JAVA_INT);
     private static final int CLONE_NEWNET = 0x4000_0000;
 
     private NetworkNamespace() {}
 
-    /** Runs the body in a thread with an empty network; aborts the test if the process may not have one. */
+    /**
+     * Runs the body on a thread with an empty network namespace. It aborts the test if the process may not create one.
+     */
     static <T> T call(Callable<T> body) throws Exception {
         FutureTask<T> task = new FutureTask<>(() -> {
             int result;

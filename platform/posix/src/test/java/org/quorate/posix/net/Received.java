@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.quorate.base.IpAddress;
 
-/** Keeps what arrives, for tests. */
+/** Records the datagrams that arrive. */
 final class Received implements DatagramHandler {
     record Datagram(IpAddress source, int port, byte[] bytes) {}
 

@@ -10,7 +10,9 @@ import org.quorate.base.IpAddress;
 import org.quorate.posix.Errno;
 import org.quorate.posix.net.UdpSocket.Fragmentation;
 
-/** What path MTU discovery depends on: too large a datagram is refused, and the kernel tells the size. */
+/**
+ * Checks what path MTU discovery depends on: an oversized datagram is refused, and the kernel reports the maximum size.
+ */
 class SmallMtuTest {
     private static final int MTU = 1300;
 
@@ -61,7 +63,7 @@ class SmallMtuTest {
             assertThat(flush(sender)).isZero();
             assertThat(errors).containsExactly("0 EMSGSIZE", "1 EMSGSIZE");
             SocketError error = queue.poll(socket);
-            // IPv4 does not tell the port of a datagram that never left.
+            // IPv4 does not report the port of a datagram that was never sent.
             UdpAddress told = to.ip().isV6() ? to : new UdpAddress(to.ip(), 0);
             assertThat(error)
                     .isEqualTo(new SocketError(Errno.EMSGSIZE, SocketError.Origin.LOCAL, 0, 0, MTU, told, null));

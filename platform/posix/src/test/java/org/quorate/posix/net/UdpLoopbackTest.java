@@ -50,7 +50,7 @@ class UdpLoopbackTest {
         return sender.flush((entry, to, errno) -> errors.add(entry + " " + to.ip() + " " + Errno.name(errno)));
     }
 
-    /** Receives until this many datagrams are there or nothing came for a while. */
+    /** Receives until this many datagrams have arrived, or until nothing has arrived for a while. */
     private void receive(UdpSocket socket, int count) throws PosixException {
         try (Epoll epoll = new Epoll(1)) {
             epoll.add(socket.fd(), Epoll.IN, 0);

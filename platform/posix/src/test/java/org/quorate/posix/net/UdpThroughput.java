@@ -17,11 +17,12 @@ import org.quorate.posix.libc.Libc;
 import org.quorate.posix.net.UdpSocket.Fragmentation;
 
 /**
- * Measures what one sending and one receiving thread can move. Not a test; run the class with {@code [sendNamespace
- * receiveNamespace receiveAddress]}, names of {@code ip netns}, or without arguments for loopback.
+ * Measures the throughput of one sending and one receiving thread. This is not a test. Run the class with
+ * {@code [sendNamespace receiveNamespace receiveAddress]}, using names from {@code ip netns}, or without arguments for
+ * loopback.
  *
- * <p>The figures are those of the receiver. The sender is throttled by nothing but its socket buffer, so part of what it sends
- * may be dropped; that part is printed.
+ * <p>The figures are measured at the receiver. The sender is throttled only by its socket buffer, so some datagrams may
+ * be dropped; their share is printed.
  */
 final class UdpThroughput {
     private static final MethodHandle OPEN = Libc.variadic("open", 2, JAVA_INT, ADDRESS, JAVA_INT);

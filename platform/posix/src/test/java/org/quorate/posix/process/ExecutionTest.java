@@ -33,7 +33,7 @@ final class ExecutionTest {
         assertThat(text).isEqualTo(process.pid() + "\ntwo words\nSigBlk:\t0000000000000000\n");
     }
 
-    /** A virtual machine that becomes a shell. */
+    /** A JVM that replaces itself with a shell. */
     static final class Becoming {
         private Becoming() {}
 
