@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-ipc</artifactId>
   <name>Quorate ipc</name>
-  <description>The local protocol of clients: libqb transport and messages.</description>
+  <description>The local IPC protocol: libqb's transports and corosync's messages.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>

@@ -1,4 +1,7 @@
-/** How programs on the same machine talk to the daemon: libqb's protocol, both sides, and the messages of the five services. */
+/**
+ * Implements how local programs talk to the daemon: both sides of libqb's IPC protocol, and the messages of the five
+ * services.
+ */
 module org.quorate.ipc {
     requires static transitive org.jspecify;
     requires transitive org.quorate.base;

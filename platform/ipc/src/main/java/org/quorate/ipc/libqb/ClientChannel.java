@@ -2,21 +2,24 @@ package org.quorate.ipc.libqb;
 
 import org.quorate.posix.PosixException;
 
-/** The three one-way channels of a connection, on the client's side. Results are byte counts or negated error numbers. */
+/**
+ * The client's side of the three one-way channels of a connection. The methods return byte counts or negated error
+ * numbers.
+ */
 interface ClientChannel extends AutoCloseable {
-    /** 0, or {@code -ENOTCONN} when the server is known to be gone. */
+    /** Returns 0, or {@code -ENOTCONN} if the server is known to have disconnected. */
     int state();
 
-    /** The word the server sets to hold back senders. */
+    /** Returns the flow-control word, which the server sets to block senders. */
     int flowControl();
 
-    /** 0, or {@code -EAGAIN} if there is no room. */
+    /** Sends a request. Returns 0, or {@code -EAGAIN} if the channel is full. */
     int send(byte[] message, int length) throws PosixException;
 
-    /** Waits for a response; {@code -ETIMEDOUT} after the time. */
+    /** Waits for a response. Returns its length, or {@code -ETIMEDOUT} after the timeout. */
     int receive(byte[] buffer, int millis) throws PosixException;
 
-    /** Becomes readable when there is an event. */
+    /** Returns the descriptor that becomes readable when an event is waiting. */
     int eventDescriptor();
 
     /** Returns true only if an event is waiting; a transport that would need a system call to know returns false. */
@@ -24,7 +27,7 @@ interface ClientChannel extends AutoCloseable {
         return false;
     }
 
-    /** Takes an event that is there; {@code -EAGAIN} if none is. */
+    /** Reads a waiting event. Returns its length, or {@code -EAGAIN} if there is none. */
     int event(byte[] buffer);
 
     @Override

@@ -2,36 +2,50 @@ package org.quorate.ipc.libqb;
 
 import org.quorate.posix.local.PeerCredentials;
 
-/** A client as the session that serves it sees it. */
+/** A client's connection, as seen by the session that serves it. */
 public interface ClientConnection {
-    /** Tells the connections of a server apart, ended ones too. */
+    /** Returns a number that is unique among all connections of a server, including closed ones. */
     long number();
 
-    /** Who is at the other end: real ids. */
+    /** Returns the real IDs of the client process. */
     PeerCredentials peer();
 
-    /** Largest message in any direction, in bytes. */
+    /** Returns the maximum size of a message in either direction, in bytes. */
     int bufferBytes();
 
-    /** Answers the request being handled, or one whose answer was delayed; nothing happens if the client is gone. */
+    /**
+     * Answers the current request, or one whose answer was deferred. This has no effect if the client has disconnected.
+     */
     void reply(byte[] message, int length);
 
-    /** Sends an event of two parts; the bytes are copied. One that finds no room waits, and nothing overtakes it. */
+    /**
+     * Sends an event that consists of two parts, which are copied. If the channel is full, the event is queued, and no
+     * later event overtakes it.
+     */
     void event(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength);
 
-    /** Whether so many events wait that the client should read before it sends: {@link EventLimits#holdBackBytes}. */
+    /**
+     * Returns whether the backlog is so large that the client should read before it sends; see
+     * {@link EventLimits#holdBackBytes}.
+     */
     boolean isBehind();
 
-    /** Whether so many events wait that nothing more should be taken from it: {@link EventLimits#maxSilentBytes}. */
+    /**
+     * Returns whether the backlog is so large that no more requests should be accepted from the client; see
+     * {@link EventLimits#maxSilentBytes}.
+     */
     boolean isOverwhelmed();
 
     /**
-     * Whether flow control tells the client to send no multicasts while it is behind. The wrong way for one whose multicasts are
-     * answered: its library would wait for a second inside the call, in which it cannot read either; such a client is told by the
-     * answer.
+     * Sets whether flow control stops the client's multicasts while it is behind. This is unsuitable for a client whose
+     * multicasts are answered: its library would wait for a second inside the call and could not read in that time.
+     * Such a client is throttled through the answer instead.
      */
     void holdByFlowControl(boolean hold);
 
-    /** Whether the client has begun a message whose parts are answered: libcpg reads nothing before the last of them. */
+    /**
+     * Records whether the client is in the middle of a fragmented message, whose fragments are answered. libcpg reads
+     * no events before the last fragment.
+     */
     default void insideMessage(boolean inside) {}
 }

@@ -10,7 +10,7 @@ import org.quorate.posix.file.FileCalls;
 import org.quorate.posix.memory.SharedMemory;
 
 /**
- * What the two sides of a socket connection share (spec 40 §4.1), 24 bytes.
+ * The 24 bytes of memory that both sides of a socket connection share (spec 40 §4.1).
  *
  * <pre>
  *  0  i32  requests sent and not yet received
@@ -40,7 +40,7 @@ final class ControlFile implements AutoCloseable {
         this.path = path;
     }
 
-    @SuppressWarnings("MustBeClosedChecker") // closed with what is returned
+    @SuppressWarnings("MustBeClosedChecker") // The returned object closes the arena.
     static ControlFile create(String path, int uid, int gid) throws PosixException {
         Arena arena = Arena.ofConfined();
         boolean done = false;
@@ -55,7 +55,7 @@ final class ControlFile implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("MustBeClosedChecker") // closed with what is returned
+    @SuppressWarnings("MustBeClosedChecker") // The returned object closes the arena.
     static ControlFile open(String path) throws PosixException {
         Arena arena = Arena.ofShared();
         boolean done = false;
@@ -70,7 +70,11 @@ final class ControlFile implements AutoCloseable {
         }
     }
 
-    /** @param counter one of the three offsets */
+    /**
+     * Adds to a counter atomically.
+     *
+     * @param counter the offset of one of the three counters
+     */
     void add(int counter, int difference) {
         int _ = (int) INT.getAndAdd(memory, (long) counter, difference);
     }

@@ -6,10 +6,14 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 
 /**
- * Watches descriptors in an epoll set shared with others: {@link #owns} tells which of the set's results are for {@link #dispatch}.
+ * Watches descriptors in an epoll set that is shared with other users. {@link #owns} identifies the results that must
+ * be passed to {@link #dispatch}.
  */
 public final class EpollReadiness implements Readiness {
-    /** Marks our entries in the set's data word, above a generation that tells a reused descriptor number apart. */
+    /**
+     * Marks this class's entries in the epoll data word. The bits below it hold a generation, which distinguishes
+     * reuses of a descriptor number.
+     */
     private static final long MARK = 1L << 62;
 
     private static final int GENERATION_SHIFT = 32;
@@ -46,7 +50,7 @@ public final class EpollReadiness implements Readiness {
         try {
             epoll.remove(fd);
         } catch (PosixException e) {
-            throw new IllegalStateException("descriptor " + fd + " is watched", e);
+            throw new IllegalStateException("cannot remove descriptor " + fd + " from the epoll set", e);
         }
     }
 
@@ -54,12 +58,12 @@ public final class EpollReadiness implements Readiness {
         return MARK | (long) generations[fd] << GENERATION_SHIFT | fd;
     }
 
-    /** Whether a result of the set with this data belongs here. */
+    /** Returns whether the epoll result with this data word belongs to this class. */
     public static boolean owns(long data) {
         return (data & MARK) != 0;
     }
 
-    /** Hands one result of the set to its watcher, if it is still there. */
+    /** Passes one epoll result to its watcher, if that is still registered. */
     public void dispatch(long data, int conditions) {
         int fd = (int) data;
         Watcher watcher = watchers[fd];

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.posix.memory.AnonymousMemory;
 
 /**
- * Events that found no room in a client's channel, in order. They lie outside of the heap, in blocks that go back to the kernel
- * when they have been sent: a burst leaves no trace in the size of the process.
+ * Queues the events that did not fit into a client's channel. They are stored off-heap, in blocks that are returned to
+ * the kernel once they have been sent, so a burst does not permanently enlarge the process.
  */
 final class EventBacklog {
     private static final int BLOCK_BYTES = 64 * 1024;
 
-    /** An event is preceded by its length. */
+    /** The size of the length prefix of each event. */
     private static final int LENGTH_BYTES = Integer.BYTES;
 
     private static final class Block {
@@ -25,7 +25,7 @@ final class EventBacklog {
         long readAt;
         long writeAt;
 
-        @SuppressWarnings("MustBeClosedChecker") // closed when the block is empty
+        @SuppressWarnings("MustBeClosedChecker") // The arena is closed when the block is empty.
         Block(long bytes) {
             arena = Arena.ofConfined();
             memory = AnonymousMemory.allocate(arena, bytes);
@@ -53,12 +53,12 @@ final class EventBacklog {
         return size;
     }
 
-    /** Of the events that wait. */
+    /** Returns the total size of the queued events, in bytes. */
     long bytes() {
         return bytes;
     }
 
-    /** Copies an event of two parts; false, with nothing kept, if there is no memory for it. */
+    /** Copies an event that consists of two parts. Returns false and stores nothing if there is no memory for it. */
     boolean add(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength) {
         int length = headLength + bodyLength;
         Block block = blockFor(LENGTH_BYTES + (long) length);
@@ -89,7 +89,7 @@ final class EventBacklog {
         return block;
     }
 
-    /** The oldest; valid until {@link #removeFirst}. */
+    /** Returns the oldest event, which is valid until {@link #removeFirst}. */
     MemorySegment first() {
         Block block = blocks.element();
         int length = block.memory.get(JAVA_INT_UNALIGNED, block.readAt);
@@ -113,7 +113,7 @@ final class EventBacklog {
         block.arena.close();
     }
 
-    /** Nobody will read them any more. */
+    /** Discards all events and frees their memory. */
     void clear() {
         blocks.forEach(this::free);
         blocks.clear();

@@ -1,18 +1,21 @@
 package org.quorate.ipc.libqb;
 
 /**
- * How far a client may be behind with its events (spec 40 §6.3; the original has no limit).
+ * Limits how far a client may fall behind in reading its events (spec 40 §6.3; corosync has no limit).
  *
- * @param holdBackBytes with this much waiting its own multicasts are held back, until half of it is gone
- * @param maxSilentBytes with more waiting it must go on reading
- * @param patienceNanos a client with more than that waiting which reads nothing for so long is disconnected
+ * @param holdBackBytes the backlog at which the client's own multicasts are blocked, until the backlog has halved
+ * @param maxSilentBytes the backlog above which the client must keep reading
+ * @param patienceNanos how long a client with a larger backlog may read nothing before it is disconnected
  */
 public record EventLimits(long holdBackBytes, long maxSilentBytes, long patienceNanos) {
-    /** A client with events waiting that has read none for so long does not read: nobody waits for it, and it is the first to go. */
+    /**
+     * The time after which a client that reads none of its waiting events counts as stalled. Senders do not wait for
+     * such a client, and it is disconnected first.
+     */
     public static final long READING_NANOS = 3_000_000_000L;
 
     private static final long MEBIBYTE = 1024 * 1024;
 
-    /** What a client that works never notices. */
+    /** The default limits, which a working client never notices. */
     public static final EventLimits GENEROUS = new EventLimits(8 * MEBIBYTE, 64 * MEBIBYTE, 10_000_000_000L);
 }

@@ -1,6 +1,9 @@
 package org.quorate.ipc.libqb;
 
-/** Memory all clients of a process share for events that wait for them: a bound, whatever they do. */
+/**
+ * The memory budget for queued events, which all clients of a process share. It bounds the memory regardless of how the
+ * clients behave.
+ */
 public final class EventMemory {
     private final long limitBytes;
     private long usedBytes;
@@ -21,7 +24,7 @@ public final class EventMemory {
         usedBytes -= bytes;
     }
 
-    /** What waiting events occupy now. */
+    /** Returns the number of bytes that queued events currently occupy. */
     public long usedBytes() {
         return usedBytes;
     }

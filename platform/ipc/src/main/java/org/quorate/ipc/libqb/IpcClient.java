@@ -12,18 +12,18 @@ import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixSocket;
 
 /**
- * A client of any libqb server, ours or the original's, over whichever transport the server chooses (spec 40 §7). Calls block and
- * may come from one thread at a time; only {@link #nextEvent} may run beside them in another.
+ * A client for any libqb server, whether Quorate or corosync, over the transport that the server chooses (spec 40 §7).
+ * Calls block and must come from one thread at a time. Only {@link #nextEvent} may run concurrently, on another thread.
  */
 public final class IpcClient implements AutoCloseable {
-    /** Flow-control limit of everything but a multicast. */
+    /** The flow-control limit for all requests except multicasts. */
     public static final int ORDINARY = 1;
-    /** Flow-control limit of a cpg multicast: also refused while the ring is busy or synchronising. */
+    /** The flow-control limit for a cpg multicast, which is also refused while the ring is busy or synchronizing. */
     public static final int MULTICAST = 2;
 
     private static final int MIN_BUFFER_BYTES = SetupResponse.BYTES;
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(10);
-    /** While a call waits it looks this often whether the server still lives. */
+    /** The interval at which a waiting call checks whether the server is still alive. */
     private static final int SLICE_MILLIS = 500;
 
     private static final int GONE = Epoll.HUP | Epoll.ERR | Poll.NVAL;
@@ -45,16 +45,19 @@ public final class IpcClient implements AutoCloseable {
     /**
      * Connects to a service.
      *
-     * @param wantedBufferBytes largest message in any direction; the server may grant another size
-     * @param socketDirectory where the server's socket file is; {@code null} for an abstract socket
-     * @throws PosixException with the server's error number if it refuses, ECONNREFUSED or ENOENT if none listens
+     * @param wantedBufferBytes the maximum size of a message in either direction; the server may grant a different size
+     * @param socketDirectory the directory of the server's socket file, or {@code null} for an abstract socket
+     * @throws PosixException with the server's error number if it refuses, or with ECONNREFUSED or ENOENT if no server
+     *     is listening
      */
     public static IpcClient connect(String service, int wantedBufferBytes, @Nullable String socketDirectory)
             throws PosixException {
         return connect(service, wantedBufferBytes, socketDirectory, SETUP_TIMEOUT);
     }
 
-    /** As the other; ETIMEDOUT if the server has not answered in time. */
+    /**
+     * Connects like the other overload, but fails with ETIMEDOUT if the server does not answer within {@code timeout}.
+     */
     public static IpcClient connect(
             String service, int wantedBufferBytes, @Nullable String socketDirectory, Duration timeout)
             throws PosixException {
@@ -121,17 +124,20 @@ public final class IpcClient implements AutoCloseable {
         return new IpcClient(setup, channel, server[0], response.bufferBytes());
     }
 
-    /** Becomes readable when there is an event or, with shared memory, when the server is gone. */
+    /**
+     * Returns the descriptor that becomes readable when an event is waiting or, with shared memory, when the server has
+     * disconnected.
+     */
     public int fd() {
         return channel.eventDescriptor();
     }
 
-    /** Size in force of each channel. */
+    /** Returns the negotiated size of each channel, in bytes. */
     public int bufferBytes() {
         return bufferBytes;
     }
 
-    /** Real ids of the server process, if the kernel told. */
+    /** Returns the real IDs of the server process, or {@code null} if the kernel did not report them. */
     public @Nullable PeerCredentials server() {
         return server;
     }
@@ -140,7 +146,8 @@ public final class IpcClient implements AutoCloseable {
      * Sends a request without waiting for an answer.
      *
      * @param flowControlLimit {@link #ORDINARY} or {@link #MULTICAST}
-     * @return 0, or a negated error number: EAGAIN (full or held back: try again), EMSGSIZE, ENOTCONN (the server is gone)
+     * @return 0, or a negated error number: EAGAIN (the channel is full or flow control is active; try again),
+     *     EMSGSIZE, or ENOTCONN (the server has disconnected)
      */
     public int send(byte[] message, int length, int flowControlLimit) {
         if (closed) {
@@ -162,20 +169,24 @@ public final class IpcClient implements AutoCloseable {
         } catch (PosixException e) {
             return -e.errno();
         } catch (InternalError e) {
-            return -Errno.ENOTCONN; // the files are gone
+            return -Errno.ENOTCONN; // The shared files were truncated.
         }
     }
 
     /**
-     * Sends a request and waits for its answer as long as the server lives.
+     * Sends a request and waits for its answer as long as the server is alive.
      *
-     * @return length of the answer, or a negated error number as of {@link #send}; ENOBUFS if the answer is longer than the buffer
+     * @return the length of the answer, or a negated error number as for {@link #send}; ENOBUFS if the answer is longer
+     *     than the buffer
      */
     public int call(byte[] request, int length, byte[] response) {
         return call(request, length, response, Long.MAX_VALUE);
     }
 
-    /** As the other; after ETIMEDOUT the connection is abandoned, or the late answer would be taken for the next. */
+    /**
+     * Calls like the other overload, with a timeout. After ETIMEDOUT the connection is abandoned, because the late
+     * answer would be mistaken for that of the next call.
+     */
     public int call(byte[] request, int length, byte[] response, long timeoutNanos) {
         int sent = late ? -Errno.ENOTCONN : send(request, length, ORDINARY);
         if (sent != 0) {
@@ -206,10 +217,11 @@ public final class IpcClient implements AutoCloseable {
     }
 
     /**
-     * Takes the next event.
+     * Reads the next event.
      *
-     * @param millis 0 looks only, negative waits without limit
-     * @return its length; {@code -EAGAIN} if none came; {@code -ENOTCONN} if the server is gone
+     * @param millis the timeout; 0 does not wait, and a negative value waits indefinitely
+     * @return the length of the event, {@code -EAGAIN} if none arrived, or {@code -ENOTCONN} if the server has
+     *     disconnected
      */
     public int nextEvent(byte[] buffer, int millis) {
         if (closed) {
@@ -245,7 +257,10 @@ public final class IpcClient implements AutoCloseable {
         }
     }
 
-    /** Ends the connection without giving anything back: whoever waits in {@link #nextEvent} is told that the server is gone. Any thread. */
+    /**
+     * Shuts the connection down without releasing its resources. A thread that waits in {@link #nextEvent} gets
+     * {@code -ENOTCONN}. Any thread may call this.
+     */
     public void abandon() {
         setup.shutdown();
     }

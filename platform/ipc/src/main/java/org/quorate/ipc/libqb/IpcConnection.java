@@ -12,10 +12,12 @@ import org.quorate.posix.local.UnixSocket;
 import org.quorate.posix.memory.SharedMemory;
 
 /**
- * A client that is connected: takes its requests, gives it responses and events. Belongs to the loop's thread.
+ * The server's side of a client connection, which reads requests and sends responses and events. It is confined to the
+ * event loop's thread.
  *
- * <p>{@link #event} may be called at any time, also while the node is in the middle of an input: what goes wrong is noted and
- * acted upon in {@link IpcServer#flush}, so a session never hears of its end from inside a call it makes.
+ * <p>{@link #event} may be called at any time, even while the node is processing an input. Errors are recorded and
+ * handled in {@link IpcServer#flush}, so a session is never notified of its disconnect from inside one of its own
+ * calls.
  */
 public final class IpcConnection implements ClientConnection {
     private static final int HEADER_BYTES = 16;
@@ -23,10 +25,13 @@ public final class IpcConnection implements ClientConnection {
     private static final int SIZE_OFFSET = 8;
     private static final int DISCONNECT_ID = -3;
     private static final int GONE = Epoll.HUP | Epoll.ERR | Epoll.RDHUP;
-    /** What a client left in its ring when it went is still taken, up to this many requests. */
+    /** The maximum number of requests that are still processed from the ring of a client that has disconnected. */
     private static final int LAST_REQUESTS = 65536;
 
-    /** A client that reads finds its next events after this time, one that has stopped to read after the longer one. */
+    /**
+     * The interval for retrying queued events to a client that is reading. The longer interval below applies to a
+     * client that has stopped reading.
+     */
     private static final long RETRY_NANOS = 1_000_000;
 
     private static final long IDLE_RETRY_NANOS = 20_000_000;
@@ -51,13 +56,13 @@ public final class IpcConnection implements ClientConnection {
     private int setupInterest;
     private boolean behind;
     private boolean heldByFlowControl = true;
-    /** When the client last made room for an event that waited. */
+    /** The time at which the client last made space for a queued event. */
     private long progressNanos;
 
     private boolean waited;
     private boolean isSilent;
     private boolean insideMessage;
-    /** Its next request waits until the server takes all again. */
+    /** Whether the client's next request is held until the server accepts all requests again. */
     private boolean isHeld;
 
     private boolean patienceEnded;
@@ -100,7 +105,7 @@ public final class IpcConnection implements ClientConnection {
         return bufferBytes;
     }
 
-    /** Whether the client does not keep up with its events. */
+    /** Returns whether events are queued because the client does not keep up with them. */
     public boolean isQueueing() {
         return !backlog.isEmpty();
     }
@@ -130,7 +135,10 @@ public final class IpcConnection implements ClientConnection {
         insideMessage = inside;
     }
 
-    /** Whether the ring should wait for it: not for one that is sending and could not read meanwhile. */
+    /**
+     * Returns whether the ring should slow down for this client. It does not for a client that is sending a fragmented
+     * message and cannot read in the meantime.
+     */
     boolean isAwaited() {
         return !backlog.isEmpty() && !insideMessage;
     }
@@ -139,7 +147,7 @@ public final class IpcConnection implements ClientConnection {
         return backlog.bytes();
     }
 
-    /** Since it last made room for an event that waited. */
+    /** Returns the nanoseconds since the client last made space for a queued event. */
     long silentNanos(long nowNanos) {
         return waited ? nowNanos - progressNanos : 0;
     }
@@ -148,7 +156,7 @@ public final class IpcConnection implements ClientConnection {
         return isSilent != other.isSilent ? isSilent : waitingBytes() > other.waitingBytes();
     }
 
-    // ---- life
+    // ---- Lifecycle
 
     void start(IpcService service) throws PosixException {
         setupInterest = wantedSetupInterest();
@@ -173,7 +181,7 @@ public final class IpcConnection implements ClientConnection {
         return server.isStopped() ? 0 : Epoll.IN;
     }
 
-    /** The server's rate has changed. */
+    /** Applies a change of the server's request rate. */
     void onRateChanged() {
         if (!open) {
             return;
@@ -212,11 +220,11 @@ public final class IpcConnection implements ClientConnection {
         try {
             server.readiness().modify(fd, interest);
         } catch (PosixException e) {
-            throw new IllegalStateException("the descriptor of an open connection is watched", e);
+            throw new IllegalStateException("cannot modify the epoll registration of an open connection", e);
         }
     }
 
-    /** Ends the connection before the loop's next turn; the reason is logged unless empty. */
+    /** Closes the connection before the next loop iteration. The reason is logged unless it is empty. */
     public void disconnect(String reason) {
         if (open && doom == null) {
             doom = reason;
@@ -226,10 +234,12 @@ public final class IpcConnection implements ClientConnection {
     }
 
     private void fault() {
-        disconnect("it truncated a file it shares with us");
+        disconnect("it truncated a file it shares with the daemon");
     }
 
-    /** Does what {@link #disconnect} decided. Not from within a call of the session or the node. */
+    /**
+     * Carries out a pending {@link #disconnect}. It must not be called from within a call of the session or the node.
+     */
     void closeIfDoomed() {
         if (open && doom != null) {
             close();
@@ -264,7 +274,7 @@ public final class IpcConnection implements ClientConnection {
         server.onClosed(this);
     }
 
-    // ---- requests
+    // ---- Requests
 
     private void onSetupReady(int conditions) {
         if ((conditions & GONE) != 0) {
@@ -295,9 +305,8 @@ public final class IpcConnection implements ClientConnection {
     private void take(int limit) {
         try {
             int taken = takeUpTo(Math.min(limit, Math.max(1, channel.waiting())));
-            // A request left in the ring keeps its byte, which wakes again once requests are taken; with nothing in the
-            // ring it
-            // was the byte of one taken earlier.
+            // A request that stays in the ring keeps its wakeup byte, which wakes the loop again once requests are
+            // accepted. If the ring is empty, the byte belonged to a request that was processed earlier.
             if (taken > 0 || !isHeld) {
                 channel.received(Math.max(1, taken));
             }
@@ -318,7 +327,7 @@ public final class IpcConnection implements ClientConnection {
                 break;
             }
             if (length < 0) {
-                disconnect("it spoilt its request channel (" + Errno.text(-length) + ")");
+                disconnect("it corrupted its request channel (" + Errno.text(-length) + ")");
                 break;
             }
             taken++;
@@ -328,8 +337,9 @@ public final class IpcConnection implements ClientConnection {
     }
 
     /**
-     * While the server takes no requests, those that need nothing of the ring are taken all the same, unless they come behind
-     * one that does: a client's requests keep their order.
+     * Returns whether the next request may be processed. While the server accepts no requests, those that do not need
+     * the Totem ring are still processed, unless they are queued behind one that does: a client's requests keep their
+     * order.
      */
     private boolean takesNext() {
         boolean takes =
@@ -342,7 +352,10 @@ public final class IpcConnection implements ClientConnection {
         return takes;
     }
 
-    /** Takes a request that has waited too long, if it can be refused; when to ask again, in ns, {@link Long#MAX_VALUE} for never. */
+    /**
+     * Processes a request that has been held for too long, if it can be refused. Returns the time of the next check in
+     * nanoseconds, or {@link Long#MAX_VALUE} if none is needed.
+     */
     long endPatience(long nowNanos) {
         if (!open || !isHeld) {
             heldUntilNanos = Long.MAX_VALUE;
@@ -377,7 +390,7 @@ public final class IpcConnection implements ClientConnection {
         }
     }
 
-    // ---- responses and events
+    // ---- Responses and events
 
     @Override
     public void reply(byte[] message, int length) {
@@ -386,13 +399,13 @@ public final class IpcConnection implements ClientConnection {
         }
         try {
             if (dirty) {
-                wake(); // what the request caused is there for the client before the answer is
+                wake(); // The client must see the events that the request caused before the answer.
             }
             int result = channel.respond(message, 0, length);
             if (result == 0) {
                 counters.responses++;
             } else if (result == -Errno.EAGAIN) {
-                counters.sendRetries++; // clients that ask without reading lose answers, as with the original
+                counters.sendRetries++; // As with corosync, a client that sends without reading loses answers.
             } else {
                 disconnect("its response channel failed (" + Errno.text(-result) + ")");
             }
@@ -473,7 +486,7 @@ public final class IpcConnection implements ClientConnection {
         } else if (result == -Errno.EAGAIN) {
             counters.sendRetries++;
         } else if (result == -Errno.EBADMSG) {
-            disconnect("it spoilt its event channel");
+            disconnect("it corrupted its event channel");
         } else {
             logEventError(result, length);
         }
@@ -492,9 +505,9 @@ public final class IpcConnection implements ClientConnection {
     }
 
     /**
-     * Sends what waited and wakes the client.
+     * Sends the queued events and wakes the client.
      *
-     * @return after how many ns to try again, 0 if nothing waits any more
+     * @return the nanoseconds until the next attempt, or 0 if no events are queued any more
      */
     long flush(long nowNanos) {
         if (open && doom == null && !backlog.isEmpty()) {
@@ -542,7 +555,7 @@ public final class IpcConnection implements ClientConnection {
         }
     }
 
-    /** One system call for all events since the last. */
+    /** Wakes the client, with one system call for all events since the last wakeup. */
     private void wake() {
         wakeUpsLate = channel.wake() > 0;
         updateInterest();

@@ -1,6 +1,6 @@
 package org.quorate.ipc.libqb;
 
-/** What is counted for a connection (spec 40 §6.6). */
+/** The statistics of one connection (spec 40 §6.6). */
 public final class IpcCounters {
     long requests;
     long responses;
@@ -30,27 +30,27 @@ public final class IpcCounters {
         return events;
     }
 
-    /** Sends that found no room. */
+    /** Returns the number of sends that found the channel full. */
     public long sendRetries() {
         return sendRetries;
     }
 
-    /** Events that had to wait. */
+    /** Returns the number of events that had to be queued. */
     public long queued() {
         return queued;
     }
 
-    /** Of those, sent later. */
+    /** Returns the number of queued events that were sent later. */
     public long sentFromQueue() {
         return sentFromQueue;
     }
 
-    /** The flow-control word in force: 0, 1 or 2. */
+    /** Returns the current flow-control word: 0, 1 or 2. */
     public int flowControlState() {
         return flowControlState;
     }
 
-    /** How often flow control began. */
+    /** Returns how often flow control was switched on. */
     public long flowControlCount() {
         return flowControlCount;
     }

@@ -19,19 +19,24 @@ import org.quorate.posix.local.UnixListener;
 import org.quorate.posix.local.UnixSocket;
 
 /**
- * Listens for the clients of one service and keeps their connections (spec 40 §2, §6). Has no thread: the loop calls it when a
- * descriptor is ready, and {@link #flush} at the end of each turn.
+ * Listens for the clients of one service and manages their connections (spec 40 §2, §6). It has no thread: the event
+ * loop calls it when a descriptor is ready, and calls {@link #flush} at the end of each iteration.
  */
 public final class IpcServer implements AutoCloseable {
-    /** Below the second after which people take a tool for hanging. */
+    /**
+     * The maximum time for which a refusable request is held. It is below the one second after which users assume that
+     * a tool hangs.
+     */
     static final long PATIENCE_NANOS = 700_000_000;
 
-    /** Without a free descriptor the next client is looked at after this time. */
+    /** The delay before accepting again when no descriptor is free. */
     private static final long ACCEPT_PAUSE_NANOS = 100_000_000;
 
     private static final int BACKLOG = 128;
     private static final int ACCEPTS_PER_TURN = 16;
-    /** Clients that connect and say nothing: with more the oldest is dropped. */
+    /**
+     * The maximum number of clients that have connected but not sent a setup request. Beyond it, the oldest is dropped.
+     */
     private static final int MAX_UNFINISHED = 256;
 
     private static final int SOCKET_FILE_MODE = 0777;
@@ -50,7 +55,7 @@ public final class IpcServer implements AutoCloseable {
     private List<IpcConnection> dirty = new ArrayList<>();
     private List<IpcConnection> flushing = new ArrayList<>();
     private List<IpcConnection> doomed = new ArrayList<>();
-    /** As large as the largest request of the clients that came. */
+    /** The shared request buffer, which is as large as the largest buffer granted to any client so far. */
     private byte[] requestBuffer = {};
 
     private RequestRate rate = RequestRate.FAST;
@@ -59,7 +64,7 @@ public final class IpcServer implements AutoCloseable {
     private boolean acceptPaused;
     private long acceptAgainNanos = NEVER;
     private long retryNanos = NEVER;
-    /** Whose next request waits for the rate to change. */
+    /** The connections whose next request waits for the rate to change. */
     private final Set<IpcConnection> held = new LinkedHashSet<>();
 
     private long patienceEndNanos = NEVER;
@@ -83,9 +88,9 @@ public final class IpcServer implements AutoCloseable {
     }
 
     /**
-     * Begins to listen.
+     * Starts listening.
      *
-     * @param eventMemory shared with the other servers of this process
+     * @param eventMemory the budget that is shared with the other servers of this process
      */
     public static IpcServer listen(
             IpcSettings settings, IpcService service, Readiness readiness, EventMemory eventMemory, Log log)
@@ -114,7 +119,7 @@ public final class IpcServer implements AutoCloseable {
         }
     }
 
-    // ---- connecting
+    // ---- Connecting
 
     private void onConnect() {
         for (int i = 0; i < ACCEPTS_PER_TURN; i++) {
@@ -157,11 +162,11 @@ public final class IpcServer implements AutoCloseable {
         try {
             readiness.modify(listener.fd(), interest);
         } catch (PosixException e) {
-            throw new IllegalStateException("the listening socket is watched", e);
+            throw new IllegalStateException("cannot modify the epoll registration of the listening socket", e);
         }
     }
 
-    /** Closes without an answer. */
+    /** Closes the connection without an answer. */
     void abandon(SetupSession session) {
         forget(session);
         session.socket().close();
@@ -172,7 +177,10 @@ public final class IpcServer implements AutoCloseable {
         readiness.remove(session.socket().fd());
     }
 
-    /** The request is complete: decide, make the channels, answer, and only then let the service know (spec 40 §2.5). */
+    /**
+     * Handles a complete setup request. It admits the client, creates the channels and answers, and only then notifies
+     * the service (spec 40 §2.5).
+     */
     void accept(SetupSession session, SetupRequest request, PeerCredentials client) {
         forget(session);
         UnixSocket socket = session.socket();
@@ -219,7 +227,7 @@ public final class IpcServer implements AutoCloseable {
             channel = settings.transport() == TransportKind.SHM
                     ? RingServerChannel.create(socket, settings.service(), directory, bufferBytes, client)
                     : SocketServerChannel.create(settings.service(), directory, bufferBytes, client);
-            // only now may the client's user enter: nothing of ours is created in there any more
+            // The client's user gets access only now, when the server creates nothing more in the directory.
             FileCalls.changeMode(directory, DIRECTORY_MODE);
             FileCalls.changeOwner(directory, client.uid(), client.gid());
             socket.passCredentials(false);
@@ -252,14 +260,19 @@ public final class IpcServer implements AutoCloseable {
         return Integer.compareUnsigned(wanted, settings.maxBufferBytes()) > 0 ? settings.maxBufferBytes() : wanted;
     }
 
-    /** A directory the client has put something into stays: it is its owner. */
+    /**
+     * Removes a connection's directory. If the client, which owns it, has put something into it, the directory stays.
+     */
     static void removeDirectory(String directory) {
         FileCalls.removeDirectory(directory);
     }
 
-    // ---- the rate of requests
+    // ---- Request rate
 
-    /** Asks the service for its rate; clients see the flow-control word. To be called whenever it may have changed. */
+    /**
+     * Queries the service for its rate and publishes the flow-control word to the clients. Call this whenever the rate
+     * may have changed.
+     */
     public void updateRate() {
         RequestRate newRate = service.rate();
         if (rate == newRate) {
@@ -276,23 +289,23 @@ public final class IpcServer implements AutoCloseable {
         return rate;
     }
 
-    /** Whether the next request may be taken. */
+    /** Returns whether the next request may be processed. */
     boolean takesRequests() {
         updateRate();
         return !isStopped();
     }
 
-    /** Whether this one is taken although others wait. */
+    /** Returns whether this request is processed even while others are held. */
     boolean takesAlways(int requestId) {
         return service.isAlwaysTaken(requestId);
     }
 
-    /** Whether this one has waited long enough. */
+    /** Returns whether this request is processed once it has been held for the maximum time. */
     boolean takesInTheEnd(int requestId) {
         return service.isAlwaysTaken(requestId) || service.isRefusedInTheEnd(requestId);
     }
 
-    /** Its next request waits for the rate to change. */
+    /** Records that the connection's next request waits for the rate to change. */
     void onHeld(IpcConnection connection) {
         held.add(connection);
     }
@@ -325,9 +338,11 @@ public final class IpcServer implements AutoCloseable {
         return rate.requestsPerWakeUp();
     }
 
-    // ---- the end of a turn
+    // ---- The end of a loop iteration
 
-    /** Wakes clients for the events sent since the last call, sends what waited, and ends connections that went wrong. */
+    /**
+     * Wakes the clients for the events sent since the last call, sends queued events, and closes failed connections.
+     */
     public void flush(long nowNanos) {
         endPatience(nowNanos);
         retryNanos = NEVER;
@@ -366,12 +381,15 @@ public final class IpcServer implements AutoCloseable {
         }
     }
 
-    /** When {@link #flush} wants to be called at the latest, in ns; {@link Long#MAX_VALUE} for never. */
+    /**
+     * Returns the latest time for the next call of {@link #flush} in nanoseconds, or {@link Long#MAX_VALUE} if there is
+     * no deadline.
+     */
     public long nextDeadlineNanos() {
         return Math.min(patienceEndNanos, Math.min(retryNanos, acceptAgainNanos));
     }
 
-    /** Who has the most events waiting, of those that do not read if there are any. */
+    /** Returns the connection with the largest backlog, preferring clients that have stopped reading. */
     @Nullable
     IpcConnection furthestBehind() {
         IpcConnection furthest = null;
@@ -383,7 +401,7 @@ public final class IpcServer implements AutoCloseable {
         return furthest;
     }
 
-    /** Tells of the clients that have events waiting, and could read them. */
+    /** Reports the clients that have queued events and are able to read them. */
     public void tellLag(long nowNanos, LagObserver observer) {
         for (IpcConnection connection : connections) {
             if (connection.isAwaited()) {
@@ -400,7 +418,7 @@ public final class IpcServer implements AutoCloseable {
         doomed.add(connection);
     }
 
-    // ---- what connections need, and what can be asked
+    // ---- Support for connections, and queries
 
     IpcSettings settings() {
         return settings;
@@ -428,17 +446,17 @@ public final class IpcServer implements AutoCloseable {
         held.remove(connection);
     }
 
-    /** Connections now. */
+    /** Returns the number of open connections. */
     public int active() {
         return connections.size();
     }
 
-    /** Connections that have ended. */
+    /** Returns the number of connections that have been closed. */
     public long closed() {
         return closed;
     }
 
-    /** In the order they came. */
+    /** Visits the connections in the order in which they were accepted. */
     public void forEachConnection(Consumer<IpcConnection> visitor) {
         connections.forEach(visitor);
     }

@@ -2,34 +2,38 @@ package org.quorate.ipc.libqb;
 
 import org.quorate.posix.local.PeerCredentials;
 
-/** What a server serves. Called on the loop's thread only. */
+/** The service behind an {@link IpcServer}. It is called only on the event loop's thread. */
 public interface IpcService {
     /**
-     * Decides about a client that wants to connect.
+     * Decides whether a client may connect.
      *
-     * @return 0, or the negated error number the client gets
+     * @return 0, or the negated error number that the client receives
      */
     int admit(PeerCredentials client);
 
     /**
-     * How fast requests may be taken at this moment; asked before each, because what the request before it did, or a message of the
-     * ring in the same turn of the loop, may have changed it. A multicast taken too late has nobody to be refused to: it would be lost.
+     * Returns how fast requests may be processed right now. It is called before each request, because the previous
+     * request, or a ring message in the same loop iteration, may have changed the rate. A multicast has no response, so
+     * one that is read too late could not be refused and would be lost.
      */
     RequestRate rate();
 
-    /** Whether a request is taken even while {@link #rate} has the others wait: it asks for nothing that is not here. */
+    /**
+     * Returns whether a request is processed even while {@link #rate} holds the others, because it needs only local
+     * state.
+     */
     default boolean isAlwaysTaken(int requestId) {
         return false;
     }
 
     /**
-     * Whether a request that waits because of {@link #rate} is taken after {@link IpcServer#PATIENCE_NANOS} all the same, to be refused:
-     * it has an answer, and its client can try again.
+     * Returns whether a request that {@link #rate} holds is processed after {@link IpcServer#PATIENCE_NANOS} in order
+     * to refuse it. Such a request has a response, so its client can try again.
      */
     default boolean isRefusedInTheEnd(int requestId) {
         return false;
     }
 
-    /** The client is connected; what it asks from now on goes to the session. */
+    /** Opens the session that receives all requests of a newly connected client. */
     IpcSession open(IpcConnection connection);
 }

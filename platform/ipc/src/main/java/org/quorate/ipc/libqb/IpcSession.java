@@ -1,15 +1,15 @@
 package org.quorate.ipc.libqb;
 
-/** One connected client, as its service sees it. */
+/** Handles the requests of one connected client for a service. */
 public interface IpcSession {
     /**
-     * A request. Its length is at least that of a header and is what the header says; nothing else is checked. A request that
-     * waits for an answer gets exactly one {@link IpcConnection#reply}, now or later.
+     * Handles a request. Its length is at least that of a header and matches the header's size field; nothing else has
+     * been checked. A request that expects an answer gets exactly one {@link IpcConnection#reply}, now or later.
      *
-     * @param buffer valid during the call only
+     * @param buffer the request's buffer, which is valid only during the call
      */
     void onRequest(int id, byte[] buffer, int offset, int length);
 
-    /** The client is gone. The connection takes no more replies and events. */
+    /** Signals that the client has disconnected. The connection accepts no more replies or events. */
     void onDisconnect();
 }

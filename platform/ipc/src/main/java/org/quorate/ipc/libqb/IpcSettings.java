@@ -3,15 +3,15 @@ package org.quorate.ipc.libqb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a server listens and what it grants.
+ * The settings and limits of an IPC server.
  *
- * @param service name of the socket, for example {@code cpg}
- * @param transport for all its clients
- * @param socketDirectory where the socket file is; {@code null} for an abstract socket
- * @param sharedDirectory where connections get their directories, {@code /dev/shm} for real clients
- * @param maxConnections further clients are refused with EMFILE
- * @param maxBufferBytes a client that asks for larger buffers gets this
- * @param events how far a client may be behind with its events, beyond what its ring holds
+ * @param service the socket name, such as {@code cpg}
+ * @param transport the transport for all clients
+ * @param socketDirectory the directory of the socket file, or {@code null} for an abstract socket
+ * @param sharedDirectory the parent of the connections' directories; {@code /dev/shm} for real clients
+ * @param maxConnections the maximum number of clients; further ones are refused with EMFILE
+ * @param maxBufferBytes the buffer size granted to a client that requests more
+ * @param events how far a client may fall behind in reading its events, beyond what its ring holds
  */
 public record IpcSettings(
         String service,
@@ -21,10 +21,10 @@ public record IpcSettings(
         int maxConnections,
         int maxBufferBytes,
         EventLimits events) {
-    /** What all corosync libraries ask for. */
+    /** The buffer size that all corosync libraries request. */
     public static final int CLIENT_BUFFER_BYTES = 1024 * 1024;
 
-    /** An abstract socket and generous limits. */
+    /** Returns settings with an abstract socket and the default limits. */
     public static IpcSettings of(String service, TransportKind transport) {
         return new IpcSettings(
                 service, transport, null, "/dev/shm", 2000, 16 * CLIENT_BUFFER_BYTES, EventLimits.GENEROUS);

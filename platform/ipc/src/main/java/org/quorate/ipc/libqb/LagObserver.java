@@ -1,13 +1,13 @@
 package org.quorate.ipc.libqb;
 
-/** Is told which clients have not read all their events. */
+/** Is notified of clients that have unread events. */
 @FunctionalInterface
 public interface LagObserver {
     /**
-     * One client that has events waiting.
+     * Reports one client that has unread events.
      *
-     * @param waitingBytes of its events
-     * @param silentNanos since it last read one, or since the first of them waits
+     * @param waitingBytes the size of its unread events
+     * @param silentNanos the time since it last read an event, or since the first of them was queued
      */
     void onLag(long waitingBytes, long silentNanos);
 }

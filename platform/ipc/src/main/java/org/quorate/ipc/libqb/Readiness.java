@@ -2,9 +2,9 @@ package org.quorate.ipc.libqb;
 
 import org.quorate.posix.PosixException;
 
-/** The event loop as the server sees it: which descriptors to watch. Conditions and interests are those of an epoll set. */
+/** Registers the server's descriptors with the event loop. Conditions and interests are epoll's bit masks. */
 public interface Readiness {
-    /** Told on the loop's thread that conditions hold; level-triggered. */
+    /** Is called on the event loop's thread when conditions hold. Notification is level-triggered. */
     @FunctionalInterface
     interface Watcher {
         void onReady(int conditions);
@@ -14,6 +14,9 @@ public interface Readiness {
 
     void modify(int fd, int interest) throws PosixException;
 
-    /** Before the descriptor is closed. Its watcher is not called any more, also not for conditions already found. */
+    /**
+     * Unregisters a descriptor, which must be done before it is closed. Its watcher is not called again, not even for
+     * conditions that were already detected.
+     */
     void remove(int fd);
 }

@@ -1,13 +1,13 @@
 package org.quorate.ipc.libqb;
 
-/** How fast a service takes requests, and what its clients may send meanwhile (spec 40 §6.1, §6.2). */
+/** Determines how fast a service processes requests, and what its clients may send (spec 40 §6.1, §6.2). */
 public enum RequestRate {
     FAST(50, 0),
     NORMAL(5, 0),
     SLOW(1, 0),
-    /** Nothing is processed, clients send nothing. */
+    /** Nothing is processed, and clients send nothing. */
     OFF(1, 1),
-    /** Nothing is processed, clients send no multicasts; other requests wait in the ring. */
+    /** Nothing is processed, and clients send no multicasts. Other requests wait in the ring buffer. */
     OFF_MULTICAST(1, 2);
 
     private final int requestsPerWakeUp;
@@ -22,12 +22,12 @@ public enum RequestRate {
         return requestsPerWakeUp;
     }
 
-    /** Whether no request is to be taken now. */
+    /** Returns whether the processing of requests is suspended. */
     public boolean isStopped() {
         return flowControl != 0;
     }
 
-    /** The word clients look at before each send. */
+    /** Returns the flow-control word that clients check before each send. */
     int flowControl() {
         return flowControl;
     }

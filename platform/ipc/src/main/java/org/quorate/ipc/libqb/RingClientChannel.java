@@ -7,7 +7,7 @@ import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.Poll;
 import org.quorate.posix.local.UnixSocket;
 
-/** Client of {@link RingServerChannel}. */
+/** The client's side of a {@link RingServerChannel}. */
 final class RingClientChannel implements ClientChannel {
     private static final int LIVE_REFERENCES = 2;
     private static final long NANOS_PER_MS = 1_000_000;
@@ -29,9 +29,9 @@ final class RingClientChannel implements ClientChannel {
         this.events = events;
     }
 
-    @SuppressWarnings("MustBeClosedChecker") // closed with what is returned
+    @SuppressWarnings("MustBeClosedChecker") // The returned object closes the arena.
     static RingClientChannel open(UnixSocket setup, SetupResponse names) throws PosixException {
-        // a client may be used and closed by any thread
+        // The arena is shared because any thread may use and close a client.
         Arena arena = Arena.ofShared();
         boolean done = false;
         try {
@@ -67,7 +67,10 @@ final class RingClientChannel implements ClientChannel {
         return result == 0 ? announce() : result;
     }
 
-    /** A byte that finds no room waits for it here: without it the server would not look at the request. */
+    /**
+     * Sends the wakeup byte, waiting for space in the socket if necessary. Without that byte the server would not read
+     * the request.
+     */
     private int announce() throws PosixException {
         while (true) {
             int written = setup.write(bytes, 0, 1);

@@ -11,7 +11,10 @@ import org.quorate.posix.local.PeerCredentials;
 import org.quorate.posix.local.UnixSocket;
 import org.quorate.posix.memory.SharedMemory;
 
-/** Three rings in shared memory; the setup socket carries a byte for each request and each event (spec 40 §3). */
+/**
+ * The server's side of the shared-memory transport, which has three ring buffers. The setup socket carries one wakeup
+ * byte for each request and each event (spec 40 §3).
+ */
 final class RingServerChannel implements ServerChannel {
     private static final int WAKE_CHUNK = 4096;
     private static final byte[] WAKE_BYTES = new byte[WAKE_CHUNK];
@@ -24,7 +27,7 @@ final class RingServerChannel implements ServerChannel {
     private final SharedRing responses;
     private final SharedRing events;
     private final byte[] drained = new byte[64];
-    /** Events in the ring whose wake-up byte is not in the socket. */
+    /** The number of events in the ring whose wakeup byte has not been written to the socket. */
     private int unannounced;
 
     private RingServerChannel(
@@ -44,7 +47,7 @@ final class RingServerChannel implements ServerChannel {
         this.events = events;
     }
 
-    @SuppressWarnings("MustBeClosedChecker") // closed with what is returned
+    @SuppressWarnings("MustBeClosedChecker") // The returned object closes the arena.
     static RingServerChannel create(
             UnixSocket setup, String service, String directory, int bufferBytes, PeerCredentials client)
             throws PosixException {
@@ -107,7 +110,7 @@ final class RingServerChannel implements ServerChannel {
         while (left > 0) {
             int read = setup.read(drained, 0, Math.min(left, drained.length));
             if (read <= 0) {
-                return; // the client has not sent its byte yet, or is gone: the next readiness tells
+                return; // The next epoll event shows whether the byte is late or the client has exited.
             }
             left -= read;
         }
@@ -140,7 +143,7 @@ final class RingServerChannel implements ServerChannel {
         while (unannounced > 0) {
             int written = setup.write(WAKE_BYTES, 0, Math.min(unannounced, WAKE_CHUNK));
             if (written <= 0) {
-                return written == -Errno.EAGAIN ? unannounced : 0; // a dead peer is noticed by its hang-up
+                return written == -Errno.EAGAIN ? unannounced : 0; // The hangup reveals a dead peer.
             }
             unannounced -= written;
         }
@@ -166,7 +169,7 @@ final class RingServerChannel implements ServerChannel {
             ring.dereference();
             SharedMemory.settle();
         } catch (InternalError e) {
-            // truncated by the client: nobody is left to be told
+            // The client has truncated the file, so it need not be notified.
         }
     }
 }

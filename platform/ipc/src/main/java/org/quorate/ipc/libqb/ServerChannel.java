@@ -4,42 +4,42 @@ import java.lang.foreign.MemorySegment;
 import java.util.function.IntPredicate;
 
 /**
- * The three one-way channels of a connection, on the server's side. Results are byte counts or negated error numbers; every
- * method may throw {@link InternalError} if the client truncated a shared file.
+ * The server's side of the three one-way channels of a connection. The methods return byte counts or negated error
+ * numbers. Every method may throw {@link InternalError} if the client has truncated a shared file.
  */
 interface ServerChannel {
-    /** What the client is told. */
+    /** Returns the setup response for the client. */
     SetupResponse describe(int bufferBytes);
 
-    /** The descriptor that becomes readable when a request comes. */
+    /** Returns the descriptor that becomes readable when a request arrives. */
     int requestDescriptor();
 
-    /** How many requests wait, as far as that is known; whatever it says, {@link #receive} tells. */
+    /** Returns an estimate of the number of waiting requests. Only {@link #receive} is authoritative. */
     int waiting();
 
-    /** Whether there is a next request, and its id is one of these; {@code false} if the channel cannot be looked into. */
+    /** Returns whether a request is waiting whose ID matches. It returns {@code false} if the channel cannot peek. */
     boolean isNext(IntPredicate ids);
 
-    /** Takes the next request: its length, or {@code -EAGAIN} if there is none. */
+    /** Reads the next request. Returns its length, or {@code -EAGAIN} if there is none. */
     int receive(byte[] buffer);
 
-    /** Tells the transport that this many requests have been taken since the last call. */
+    /** Informs the transport that this many requests have been read since the last call. */
     void received(int requests);
 
-    /** Sends a response: 0 or a negated error number. */
+    /** Sends a response. Returns 0 or a negated error number. */
     int respond(byte[] message, int offset, int length);
 
-    /** Sends an event of two parts: 0, {@code -EAGAIN} if there is no room now. */
+    /** Sends an event that consists of two parts. Returns 0, or {@code -EAGAIN} if the channel is full. */
     int event(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength);
 
-    /** Sends an event in one piece, as the other {@code event}. */
+    /** Sends an event in one piece, with the same result as the other overload. */
     int event(MemorySegment message);
 
-    /** Wakes the client for the events sent; returns how many wake-ups could not be delivered yet. */
+    /** Wakes the client for the events sent. Returns the number of wakeups that could not be delivered yet. */
     int wake();
 
     void setFlowControl(int value);
 
-    /** Releases everything and removes what was made for the client. */
+    /** Releases all resources and removes the files created for the client. */
     void close();
 }

@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
 /**
- * What a client sends first (spec 40 §2.2), 24 bytes.
+ * The first message that a client sends (spec 40 §2.2), 24 bytes.
  *
  * <pre>
  *  0  i32  id, -1
  *  8  i32  size, 24
- * 16  u32  wanted size of each channel's buffer, in bytes
+ * 16  u32  requested size of each channel's buffer, in bytes
  * </pre>
  */
 record SetupRequest(int bufferBytes) {
@@ -28,7 +28,7 @@ record SetupRequest(int bufferBytes) {
         return message;
     }
 
-    /** {@code null} if it is something else; the size field is not looked at, as in the original. */
+    /** Returns {@code null} if the message is not a setup request. As in libqb, the size field is ignored. */
     static @Nullable SetupRequest decode(byte[] message) {
         if (message.length < BYTES || Endian.LITTLE.getInt(message, ID_OFFSET) != ID) {
             return null;

@@ -5,24 +5,24 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
 /**
- * The server's answer (spec 40 §2.3), 12328 bytes, always sent in one piece: clients give up on less.
+ * The server's setup response (spec 40 §2.3), 12328 bytes. It is sent in one piece, because clients fail on less.
  *
  * <pre>
  *    0  i32         id, -1
  *    8  i32         size, 12328
  *   16  i32         0, or a negated error number; then the rest is zero
  *   24  i32         transport: 0 sockets, 1 shared memory
- *   28  u32         size in force of the three channels
- *   32  u64         the server's own, opaque
+ *   28  u32         negotiated size of the three channels
+ *   32  u64         opaque value of the server
  *   40  char[4096]  name of the request channel
- * 4136  char[4096]  of the response channel
- * 8232  char[4096]  of the event channel
+ * 4136  char[4096]  name of the response channel
+ * 8232  char[4096]  name of the event channel
  * </pre>
  */
 record SetupResponse(
         int error, int transport, int bufferBytes, String requestName, String responseName, String eventName) {
     static final int BYTES = 12328;
-    /** A name must stay below this, or clients cannot store it. */
+    /** The exclusive limit for the length of a name. Clients cannot store longer names. */
     static final int MAX_NAME = 255;
 
     private static final int ID_OFFSET = 0;
@@ -53,12 +53,12 @@ record SetupResponse(
     private static void putName(byte[] message, int index, String name) {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         if (text.length >= MAX_NAME) {
-            throw new IllegalArgumentException("a channel's name has fewer than 255 bytes: " + name);
+            throw new IllegalArgumentException("a channel name must be shorter than 255 bytes: " + name);
         }
         System.arraycopy(text, 0, message, NAMES_OFFSET + index * NAME_BYTES, text.length);
     }
 
-    /** {@code null} if it is something else. */
+    /** Returns {@code null} if the message is not a setup response. */
     static @Nullable SetupResponse decode(byte[] message) {
         if (message.length < BYTES || Endian.LITTLE.getInt(message, ID_OFFSET) != SetupRequest.ID) {
             return null;

@@ -15,8 +15,8 @@ import org.quorate.posix.memory.SharedMemory;
 import org.quorate.posix.memory.SharedSemaphore;
 
 /**
- * One direction of a shared-memory connection: a header file and a ring of chunks, one writer and one reader (spec 40 §3). The
- * header:
+ * One direction of a shared-memory connection: a header file and a ring buffer of chunks, with one writer and one
+ * reader (spec 40 §3). The header has this layout:
  *
  * <pre>
  *    0  u32         write position, in words of 4 bytes
@@ -24,13 +24,14 @@ import org.quorate.posix.memory.SharedSemaphore;
  *    8  u32         size of the ring in words
  *   12  char[4096]  path of the header file
  * 4108  char[4096]  path of the data file
- * 8204  i32         who has it open: 2 on a live connection
+ * 8204  i32         reference count: 2 on a live connection
  * 8208  sem_t       number of chunks that are committed and not yet read
  * 8240  i32         flow control, in the request ring: 0, or requests up to this limit are refused
  * </pre>
  *
- * A chunk is its length in bytes, a magic number and the data, at word boundaries, wrapping anywhere. Each side keeps the position
- * it alone moves on its own account and only publishes it: what the peer writes over it is never read back.
+ * <p>A chunk consists of its length in bytes, a magic number and the data. It starts at a word boundary and may wrap
+ * anywhere. Each side keeps a private copy of the position that it advances and only publishes it, so a value that the
+ * peer writes over it is never read back.
  *
  * <p>Every method may throw {@link InternalError} if the peer truncated a file ({@link SharedMemory#settle}).
  */
@@ -44,7 +45,10 @@ final class SharedRing {
     private static final int SEMAPHORE_OFFSET = 8208;
     private static final int FLOW_CONTROL_OFFSET = 8240;
     private static final int PATH_BYTES = 4096;
-    /** Size of the structure; its creator adds room for the user data, and so does who opens a request ring. */
+    /**
+     * The size of the header structure. Its creator adds space for the user data, and so does the side that opens a
+     * request ring.
+     */
     private static final int HEADER_BYTES = 8248;
 
     private static final int USER_BYTES = 4;
@@ -56,7 +60,7 @@ final class SharedRing {
     private static final int MAGIC_COMMITTED = 0xA1A1A1A1;
     private static final int MAGIC_ALLOCATED = 0xA110CED0;
     private static final int MAGIC_CONSUMED = 0xD0D0D0D0;
-    /** What a new ring of the original has in its first word; no meaning. */
+    /** The value of the first word of a new libqb ring. It has no meaning. */
     private static final int NEW_RING_WORD = 5;
 
     private static final VarHandle INT = JAVA_INT.varHandle();
@@ -79,16 +83,16 @@ final class SharedRing {
         this.words = words;
     }
 
-    /** Size of the data file for messages of this many bytes; both sides compute it. */
+    /** Returns the size of the data file for messages of this many bytes. Both sides compute it. */
     static long dataBytes(int bufferBytes, int pageBytes) {
         long wanted = bufferBytes + (long) CHUNK_MARGIN_BYTES + GAP_BYTES;
         return Math.ceilDiv(wanted, (long) pageBytes) * pageBytes;
     }
 
     /**
-     * Creates both files for a client with these ids. Nothing is left behind after an exception.
+     * Creates both files for a client with these IDs. Nothing is left behind after an exception.
      *
-     * @param arena unmaps it when closed
+     * @param arena unmaps the files when it is closed
      */
     static SharedRing create(String name, int bufferBytes, int uid, int gid, Arena arena) throws PosixException {
         String headerPath = name + "-header";
@@ -122,10 +126,10 @@ final class SharedRing {
     }
 
     /**
-     * Opens what the server created.
+     * Opens a ring that the server created.
      *
-     * @param request whether it is the ring with the flow-control word
-     * @param arena unmaps it when closed
+     * @param request whether this is the request ring, which has the flow-control word
+     * @param arena unmaps the files when it is closed
      */
     static SharedRing open(String name, int bufferBytes, boolean request, Arena arena) throws PosixException {
         String headerPath = name + "-header";
@@ -136,14 +140,14 @@ final class SharedRing {
         long dataBytes = dataBytes(bufferBytes, SharedMemory.pageBytes());
         int words = header.get(JAVA_INT, WORDS_OFFSET);
         if (words != dataBytes / WORD) {
-            throw new PosixException("ring " + name + " has another size", Errno.EINVAL);
+            throw new PosixException("ring " + name + " has an unexpected size", Errno.EINVAL);
         }
         MemorySegment data = SharedMemory.open(dataPath, dataBytes, arena);
         SharedRing ring = new SharedRing(header, data, headerPath, dataPath, words);
         ring.writeAt = ring.position(WRITE_OFFSET);
         ring.readAt = ring.position(READ_OFFSET);
         if (ring.writeAt < 0 || ring.readAt < 0) {
-            throw new PosixException("ring " + name + " is damaged", Errno.EBADMSG);
+            throw new PosixException("ring " + name + " is corrupt", Errno.EBADMSG);
         }
         int _ = (int) INT.getAndAdd(header, (long) REFERENCES_OFFSET, 1);
         return ring;
@@ -157,18 +161,19 @@ final class SharedRing {
         return new String(text, 0, end, StandardCharsets.UTF_8);
     }
 
-    /** A position the peer moves; -1 if it is outside the ring. */
+    /** Reads a position that the peer advances. Returns -1 if it is outside the ring. */
     private int position(long offset) {
         int position = (int) INT.getAcquire(header, offset);
         return Integer.compareUnsigned(position, words) < 0 ? position : -1;
     }
 
-    // ---- writing
+    // ---- Writing
 
     /**
-     * Appends one chunk of two parts and posts the semaphore.
+     * Appends one chunk that consists of two parts, and posts the semaphore.
      *
-     * @return 0; {@code -EAGAIN} if it does not fit now; {@code -EBADMSG} if the peer spoilt its position
+     * @return 0, {@code -EAGAIN} if the chunk does not fit now, or {@code -EBADMSG} if the peer has corrupted its
+     *     position
      */
     int write(byte[] head, int headLength, byte[] body, int bodyOffset, int bodyLength) {
         long length = headLength + (long) bodyLength;
@@ -183,7 +188,7 @@ final class SharedRing {
         return 0;
     }
 
-    /** Appends one chunk, as the other {@code write}. */
+    /** Appends one chunk, with the same result as the other overload. */
     int write(MemorySegment chunk) {
         int refusal = refusal(chunk.byteSize());
         if (refusal != 0) {
@@ -205,7 +210,7 @@ final class SharedRing {
         return freeBytes(reader) < length + CHUNK_MARGIN_BYTES ? -Errno.EAGAIN : 0;
     }
 
-    /** Where the data of the next chunk goes. */
+    /** Starts the next chunk and returns the offset of its data. */
     private long begin() {
         setWord(writeAt, 0);
         INT.setRelease(data, (long) following(writeAt, 1) * WORD, MAGIC_ALLOCATED);
@@ -242,14 +247,14 @@ final class SharedRing {
         }
     }
 
-    // ---- reading
+    // ---- Reading
 
-    /** Chunks that can be read now, as the semaphore says. */
+    /** Returns the number of chunks that can be read, according to the semaphore. */
     int available() {
         return Math.max(0, semaphore.value());
     }
 
-    /** Whether there is a chunk to be read whose first word is one of these. */
+    /** Returns whether a chunk is waiting whose first word matches. */
     boolean isNext(IntPredicate firstWords) {
         boolean committed =
                 available() > 0 && (int) INT.getAcquire(data, (long) following(readAt, 1) * WORD) == MAGIC_COMMITTED;
@@ -257,16 +262,16 @@ final class SharedRing {
     }
 
     /**
-     * Takes the next chunk.
+     * Reads the next chunk.
      *
-     * @return its length; {@code -EAGAIN} if there is none; {@code -EBADMSG} if the ring is damaged; {@code -ENOBUFS} if it is
-     *     longer than the buffer, then it stays
+     * @return its length, {@code -EAGAIN} if there is none, {@code -EBADMSG} if the ring is corrupt, or
+     *     {@code -ENOBUFS} if the chunk is longer than the buffer, in which case it stays in the ring
      */
     int read(byte[] buffer) {
         return semaphore.tryAcquire() ? take(buffer) : -Errno.EAGAIN;
     }
 
-    /** As {@link #read}, waiting for a chunk; {@code -ETIMEDOUT} if none comes. */
+    /** Reads like {@link #read}, but waits for a chunk. Returns {@code -ETIMEDOUT} if none arrives. */
     int read(byte[] buffer, long timeoutNanos) {
         return semaphore.acquire(timeoutNanos) ? take(buffer) : -Errno.ETIMEDOUT;
     }
@@ -300,7 +305,7 @@ final class SharedRing {
         return length;
     }
 
-    // ---- the words beside the ring
+    // ---- Other header fields
 
     void setFlowControl(int value) {
         INT.setRelease(header, (long) FLOW_CONTROL_OFFSET, value);
@@ -314,7 +319,7 @@ final class SharedRing {
         return (int) INT.getAcquire(header, (long) REFERENCES_OFFSET);
     }
 
-    // ---- positions
+    // ---- Positions
 
     private long ringBytes() {
         return (long) words * WORD;
@@ -333,14 +338,14 @@ final class SharedRing {
         data.set(JAVA_INT, (long) position * WORD, value);
     }
 
-    // ---- the end
+    // ---- Closing
 
-    /** Says that this side is gone, as the original does. */
+    /** Marks this side as disconnected, as libqb does. */
     void dereference() {
         INT.setRelease(header, (long) REFERENCES_OFFSET, 0);
     }
 
-    /** Removes the files, the data before the header. */
+    /** Removes the data file and then the header file. */
     void unlink() {
         FileCalls.unlink(dataPath);
         FileCalls.unlink(headerPath);

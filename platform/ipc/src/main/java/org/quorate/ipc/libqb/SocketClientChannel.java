@@ -10,7 +10,7 @@ import org.quorate.posix.file.FileCalls;
 import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixSocket;
 
-/** Client of {@link SocketServerChannel}. */
+/** The client's side of a {@link SocketServerChannel}. */
 final class SocketClientChannel implements ClientChannel {
     private static final int SIZE_OFFSET = 8;
     private static final int HEADER_BYTES = 16;

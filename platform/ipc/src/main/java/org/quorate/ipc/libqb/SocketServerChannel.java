@@ -12,7 +12,10 @@ import org.quorate.posix.local.PeerCredentials;
 import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixSocket;
 
-/** Two datagram sockets and a file of counters; one datagram is one message (spec 40 §4). */
+/**
+ * The server's side of the socket transport, which has two datagram sockets and a file of counters. Each datagram is
+ * one message (spec 40 §4).
+ */
 final class SocketServerChannel implements ServerChannel {
     private static final int SIZE_OFFSET = 8;
 
@@ -89,10 +92,10 @@ final class SocketServerChannel implements ServerChannel {
 
     @Override
     public int waiting() {
-        return Integer.MAX_VALUE; // the counter is the client's to spoil; receive() tells when there are no more
+        return Integer.MAX_VALUE; // The client could corrupt the counter, so receive() detects the end.
     }
 
-    /** A datagram shows nothing before it is taken. */
+    /** Returns false, because this transport does not peek at datagrams. */
     @Override
     public boolean isNext(IntPredicate ids) {
         return false;
@@ -115,7 +118,7 @@ final class SocketServerChannel implements ServerChannel {
 
     @Override
     public void received(int count) {
-        // each was counted as it was taken
+        // Each request was counted when it was read.
     }
 
     @Override
@@ -157,7 +160,7 @@ final class SocketServerChannel implements ServerChannel {
         if (!eventsConnected) {
             int errno = events.connectTo(UnixAddress.ofPaddedAbstract(baseName + "-event"));
             if (errno != 0) {
-                return errno == Errno.ECONNREFUSED ? -Errno.EAGAIN : -errno; // the client has not bound it yet
+                return errno == Errno.ECONNREFUSED ? -Errno.EAGAIN : -errno; // The client has not bound it yet.
             }
             eventsConnected = true;
         }
@@ -174,7 +177,7 @@ final class SocketServerChannel implements ServerChannel {
 
     @Override
     public int wake() {
-        return 0; // the datagram wakes
+        return 0; // The datagram itself wakes the client.
     }
 
     @Override

@@ -3,11 +3,11 @@ package org.quorate.ipc.libqb;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What carries requests, responses and events; the server decides (spec 40 §1). */
+/** The transport for requests, responses and events, which the server chooses (spec 40 §1). */
 public enum TransportKind {
-    /** Unix datagram sockets. Clients do not notice the server's death by polling (spec 40 §5). */
+    /** Unix datagram sockets. With these, clients cannot detect the server's exit by polling (spec 40 §5). */
     SOCKET(0),
-    /** Rings in shared memory, the default. */
+    /** Ring buffers in shared memory, which is the default. */
     SHM(1);
 
     private final int number;
@@ -28,7 +28,7 @@ public enum TransportKind {
         };
     }
 
-    /** The word in corosync's log lines. */
+    /** Returns the name that corosync's log lines use. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

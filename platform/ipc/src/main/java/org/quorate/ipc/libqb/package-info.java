@@ -1,9 +1,9 @@
 /**
- * The local protocol of libqb (spec 40 §1 to §9): a server without threads of its own, driven by readiness of descriptors, and a
- * client.
+ * Implements libqb's local IPC protocol (spec 40 §1 to §9). The server has no threads of its own and is driven by
+ * descriptor readiness. The package also contains a client.
  *
- * <p>Files are shared with the peer and everything in them may be changed by it at any time: positions are kept on our side,
- * lengths are read once and checked, and a fault touches no other client.
+ * <p>The peer may change anything in the shared files at any time. Positions are therefore kept privately, lengths are
+ * read once and validated, and a fault affects no other client.
  */
 @NullMarked
 package org.quorate.ipc.libqb;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
-/** Messages of the cfg service (spec 40 §14). Responses do not have the numbers of their requests. */
+/** The messages of the cfg service (spec 40 §14). The IDs of responses differ from those of their requests. */
 public final class CfgMessages {
     public static final int RING_STATUS_GET = 0;
     public static final int RING_REENABLE = 1;
@@ -40,7 +40,10 @@ public final class CfgMessages {
 
     private CfgMessages() {}
 
-    /** 288 bytes: node u32 @16, length of the reason with its NUL u16 @24, reason char[256] @26 (not aligned). */
+    /**
+     * The request to kill a node, 288 bytes: node u32 @16, length of the reason with its NUL u16 @24, reason char[256]
+     * @26 (not aligned).
+     */
     public record KillNode(int nodeId, String reason) implements Message {
         private static final int BYTES = 288;
         private static final int NODE = 16;
@@ -69,8 +72,8 @@ public final class CfgMessages {
     }
 
     /**
-     * Try shutdown (0 ask, 1 regardless, 2 immediately), reply to it (0 no, 1 yes), get node addresses (node id), 24 bytes: u32 @16;
-     * track start: u8 @16, ignored.
+     * A request with one number, 24 bytes: u32 @16. It is used for try shutdown (0 ask, 1 regardless, 2 immediately),
+     * reply to shutdown (0 no, 1 yes) and get node addresses (the node ID). Track start has an ignored u8 @16 instead.
      */
     public record NumberRequest(int id, int number) implements Message {
         private static final int BYTES = 24;
@@ -98,7 +101,7 @@ public final class CfgMessages {
         }
     }
 
-    /** 32 bytes: node u32 @16, version of the answer u32 @24. */
+    /** The request for a node's link status, 32 bytes: node u32 @16, version of the answer u32 @24. */
     public record NodeStatusGet(int nodeId, int version) implements Message {
         private static final int BYTES = 32;
         private static final int NODE = 16;
@@ -121,12 +124,18 @@ public final class CfgMessages {
         }
     }
 
-    /** One link of this node: {@code "0 10.0.0.1"} and a character for each node, {@code "n33"}. */
+    /**
+     * One link of this node, with a name such as {@code "0 10.0.0.1"} and a status with one character per node, such as
+     * {@code "n33"}.
+     */
     public record Interface(String name, String status) {}
 
-    /** 10272 bytes: count u32 @24, names char[16][128] @32, states char[16][512] @2080. */
+    /**
+     * The response with the ring status, 10272 bytes: count u32 @24, names char[16][128] @32, states char[16][512]
+     * @2080.
+     */
     public record RingStatusResponse(int error, List<Interface> interfaces) implements Message {
-        /** Characters of a name and of a state that fit. */
+        /** The maximum lengths of a name and, below, of a status, in characters. */
         public static final int MAX_NAME = 124;
 
         public static final int MAX_STATUS = 511;
@@ -177,9 +186,10 @@ public final class CfgMessages {
     }
 
     /**
-     * 32+16k bytes: family u32 @24 (2 or 10), k u32 @28, addresses of 16 bytes each @32, an IPv4 one in the first 4.
+     * The response with a node's addresses, 32+16k bytes: family u32 @24 (2 or 10), k u32 @28, addresses of 16 bytes
+     * each @32. An IPv4 address occupies the first 4 bytes.
      *
-     * @param addresses each of 4 or of 16 bytes
+     * @param addresses the addresses, each 4 or 16 bytes long
      */
     public record NodeAddressesResponse(int error, List<byte[]> addresses) implements Message {
         private static final int FAMILY = 24;
@@ -230,7 +240,7 @@ public final class CfgMessages {
         }
     }
 
-    /** 32 bytes: node u32 @24. */
+    /** The response with the local node ID, 32 bytes: node u32 @24. */
     public record LocalGetResponse(int error, int nodeId) implements Message {
         private static final int BYTES = 32;
         private static final int NODE = 24;
@@ -250,7 +260,10 @@ public final class CfgMessages {
         }
     }
 
-    /** 32 bytes: flags u32 @24; the error is 1, or 5 after the time is over. */
+    /**
+     * The event that asks a client to agree to a shutdown, 32 bytes: flags u32 @24. The error field is 1, or 5 after
+     * the timeout.
+     */
     public record TestShutdown(int error, int flags) implements Message {
         private static final int BYTES = 32;
         private static final int FLAGS = 24;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
-/** Messages of the cmap service (spec 40 §11). Values are bytes with the number of their type. */
+/** The messages of the cmap service (spec 40 §11). A value is sent as bytes with a type number. */
 public final class CmapMessages {
     public static final int SET = 0;
     public static final int DELETE = 1;
@@ -22,7 +22,7 @@ public final class CmapMessages {
     public static final int ITERATION_NEXT_RESPONSE = 5;
     public static final int TRACK_ADD_RESPONSE = 7;
     public static final int TRACK_DELETE_RESPONSE = 8;
-    /** Not 9: that is the event. */
+    /** The ID of this response is not 9, because the event uses that. */
     public static final int SET_CURRENT_MAP_RESPONSE = 10;
 
     public static final int NOTIFY_EVENT = 9;
@@ -32,7 +32,7 @@ public final class CmapMessages {
 
     private CmapMessages() {}
 
-    /** 296+n bytes: key @16, n u64 @280, type u8 @288, value @296. */
+    /** The request to set a key, 296+n bytes: key @16, n u64 @280, type u8 @288, value @296. */
     public record Set(String key, int type, byte[] value) implements Message {
         private static final int KEY = 16;
         private static final int LENGTH = 280;
@@ -65,7 +65,7 @@ public final class CmapMessages {
         }
     }
 
-    /** Delete, and the start of an iteration whose prefix it is, 280 bytes: key @16. */
+    /** The request to delete a key, or to start an iteration over a prefix, 280 bytes: key @16. */
     public record KeyRequest(int id, String key) implements Message {
         private static final int BYTES = 280;
         private static final int KEY = 16;
@@ -77,7 +77,7 @@ public final class CmapMessages {
             return message;
         }
 
-        /** A length of 0 makes the key of an iteration empty, whatever text is there. */
+        /** Decodes the request. A length of 0 makes the prefix of an iteration empty, regardless of the text. */
         public static @Nullable KeyRequest decode(byte[] buffer, int offset, int length) {
             if (length < BYTES) {
                 return null;
@@ -89,9 +89,9 @@ public final class CmapMessages {
     }
 
     /**
-     * 288 bytes: key @16, size of the client's buffer u64 @280.
+     * The request to read a key, 288 bytes: key @16, size of the client's buffer u64 @280.
      *
-     * @param bufferBytes 0 asks for length and type only
+     * @param bufferBytes the buffer size; 0 requests only the length and the type
      */
     public record Get(String key, long bufferBytes) implements Message {
         private static final int BYTES = 288;
@@ -113,7 +113,7 @@ public final class CmapMessages {
         }
     }
 
-    /** 288 bytes: key @16, what to add i32 @280. */
+    /** The request to add to an integer value, 288 bytes: key @16, what to add i32 @280. */
     public record Adjust(String key, int step) implements Message {
         private static final int BYTES = 288;
         private static final int KEY = 16;
@@ -134,7 +134,7 @@ public final class CmapMessages {
         }
     }
 
-    /** Iteration next and finalize, track delete, 24 bytes: handle u64 @16. */
+    /** The request for iteration next, iteration finalize or track delete, 24 bytes: handle u64 @16. */
     public record HandleRequest(int id, long handle) implements Message {
         private static final int BYTES = 24;
         private static final int HANDLE = 16;
@@ -155,10 +155,11 @@ public final class CmapMessages {
     }
 
     /**
-     * 296 bytes: key @16 (length 0: all keys), track type i32 @280, the client's own handle u64 @288.
+     * The request to track keys, 296 bytes: key @16 (length 0 means all keys), track type i32 @280, the client's own
+     * handle u64 @288.
      *
-     * @param trackType bits: 1 delete, 2 modify, 4 add, 8 prefix
-     * @param instance comes back in events
+     * @param trackType a bit set: 1 delete, 2 modify, 4 add, 8 prefix
+     * @param instance a value that is repeated in the events
      */
     public record TrackAdd(String key, int trackType, long instance) implements Message {
         public static final int DELETES = 1;
@@ -192,7 +193,9 @@ public final class CmapMessages {
         }
     }
 
-    /** 24 bytes: map i32 @16, 0 the configuration map, 1 statistics. */
+    /**
+     * The request to select a map, 24 bytes: map i32 @16, which is 0 for the configuration and 1 for the statistics.
+     */
     public record SetCurrentMap(int map) implements Message {
         private static final int BYTES = 24;
         private static final int MAP = 16;
@@ -210,11 +213,12 @@ public final class CmapMessages {
     }
 
     /**
-     * 40+r bytes where r is the size the client asked with, or 40: length u64 @24, type u8 @32, value @40.
+     * The response with a value, 40+r bytes, where r is the buffer size in the request, or 40 bytes: length u64 @24,
+     * type u8 @32, value @40.
      *
-     * @param valueBytes real length of the value
-     * @param value empty if only length and type are told
-     * @param room bytes the message has for the value
+     * @param valueBytes the actual length of the value
+     * @param value the value; empty if only the length and the type are returned
+     * @param room the number of bytes that the message reserves for the value
      */
     public record GetResponse(int error, long valueBytes, int type, byte[] value, int room) implements Message {
         private static final int LENGTH = 24;
@@ -253,7 +257,7 @@ public final class CmapMessages {
         }
     }
 
-    /** Iteration initialize, track add and track delete, 32 bytes: handle u64 @24. */
+    /** The response to iteration initialize, track add or track delete, 32 bytes: handle u64 @24. */
     public record HandleResponse(int id, int error, long handle) implements Message {
         private static final int BYTES = 32;
         private static final int HANDLE = 24;
@@ -275,7 +279,7 @@ public final class CmapMessages {
         }
     }
 
-    /** 304 bytes: key @24, length u64 @288, type u8 @296. */
+    /** The response with the next key of an iteration, 304 bytes: key @24, length u64 @288, type u8 @296. */
     public record IterationNextResponse(int error, String key, long valueBytes, int type) implements Message {
         private static final int BYTES = 304;
         private static final int KEY = 24;
@@ -307,7 +311,7 @@ public final class CmapMessages {
     }
 
     /**
-     * A tracked key changed, 336+n+o bytes. A value that is not there has type and length 0.
+     * The event for a change of a tracked key, 336+n+o bytes. An absent value has type and length 0.
      *
      * <pre>
      *  24  u64   the client's own handle
@@ -317,7 +321,7 @@ public final class CmapMessages {
      * 312  u8    type of the old value
      * 320  u64   n
      * 328  u64   o
-     * 336        the new value, then at once the old
+     * 336        the new value, directly followed by the old one
      * </pre>
      */
     public record Notify(

@@ -4,14 +4,14 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
 /**
- * The cpg messages that carry application data (spec 40 §15.1, §15.3). They make up the traffic, so they are read and written in
- * place: the payload is never copied here and nothing is allocated.
+ * The cpg messages that carry application data (spec 40 §15.1, §15.3). They are most of the traffic, so they are read
+ * and written in place, without copying the payload or allocating.
  */
 public final class CpgData {
     private CpgData() {}
 
     /**
-     * A request without an answer, 40+n bytes.
+     * The multicast request, which has no response, 40+n bytes.
      *
      * <pre>
      * 24  u32  guarantee, ignored: always agreed order
@@ -20,7 +20,7 @@ public final class CpgData {
      * </pre>
      */
     public static final class Multicast {
-        /** Where the payload begins. */
+        /** The offset of the payload. */
         public static final int PAYLOAD = 40;
 
         private static final int GUARANTEE = 24;
@@ -28,7 +28,7 @@ public final class CpgData {
 
         private Multicast() {}
 
-        /** Bytes of the payload; -1 if the message does not hold them. */
+        /** Returns the length of the payload, or -1 if the message is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
             if (length < PAYLOAD) {
                 return -1;
@@ -41,7 +41,7 @@ public final class CpgData {
             return Endian.LITTLE.getInt(buffer, offset + GUARANTEE);
         }
 
-        /** A request without its payload yet. */
+        /** Encodes a request and leaves its payload to be filled in. */
         public static byte[] encode(int guarantee, int payloadLength) {
             byte[] message = MessageHeader.request(CpgMessages.MULTICAST, PAYLOAD + payloadLength);
             Endian.LITTLE.putInt(message, GUARANTEE, guarantee);
@@ -68,13 +68,13 @@ public final class CpgData {
      * </pre>
      */
     public static final class PartialMulticast {
-        /** Where the payload begins. */
+        /** The offset of the payload. */
         public static final int PAYLOAD = 56;
 
-        /** {@link #type} of the fragment a message begins with. */
+        /** The {@link #type} of a message's first fragment. */
         public static final int FIRST = 1;
 
-        /** {@link #type} of the fragment that completes a message. */
+        /** The {@link #type} of a message's last fragment. */
         public static final int LAST = 3;
 
         private static final int GUARANTEE = 24;
@@ -84,7 +84,7 @@ public final class CpgData {
 
         private PartialMulticast() {}
 
-        /** Bytes of the payload; -1 if the message does not hold them. */
+        /** Returns the length of the payload, or -1 if the message is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
             if (length < PAYLOAD) {
                 return -1;
@@ -113,7 +113,7 @@ public final class CpgData {
     }
 
     /**
-     * A message for a group's member, 184+n bytes: what precedes the payload.
+     * The event that delivers a message to a group member, 184+n bytes.
      *
      * <pre>
      *  24  group  name
@@ -124,7 +124,7 @@ public final class CpgData {
      * </pre>
      */
     public static final class Deliver {
-        /** Where the payload begins. */
+        /** The offset of the payload. */
         public static final int PAYLOAD = 184;
 
         private static final int GROUP = 24;
@@ -134,14 +134,14 @@ public final class CpgData {
 
         private Deliver() {}
 
-        /** What is the same for all messages of a group. */
+        /** Returns a header with the fields that are the same for all messages of a group. */
         public static byte[] head(byte[] group) {
             byte[] head = MessageHeader.event(CpgMessages.DELIVER, PAYLOAD);
             Field.putGroup(head, GROUP, group);
             return head;
         }
 
-        /** What is not. */
+        /** Fills in the header fields that differ from message to message. */
         public static void putSender(byte[] head, int nodeId, int pid, int payloadLength) {
             MessageHeader.putSize(head, PAYLOAD + payloadLength);
             Endian.LITTLE.putInt(head, LENGTH, payloadLength);
@@ -149,7 +149,7 @@ public final class CpgData {
             Endian.LITTLE.putInt(head, PID, pid);
         }
 
-        /** Bytes of the payload; -1 if the event does not hold them. */
+        /** Returns the length of the payload, or -1 if the event is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
             if (length < PAYLOAD) {
                 return -1;
@@ -172,7 +172,7 @@ public final class CpgData {
     }
 
     /**
-     * A fragment for a group's member, 200+f bytes: what precedes the payload.
+     * The event that delivers a fragment to a group member, 200+f bytes.
      *
      * <pre>
      *  24  group  name
@@ -185,7 +185,7 @@ public final class CpgData {
      * </pre>
      */
     public static final class PartialDeliver {
-        /** Where the payload begins. */
+        /** The offset of the payload. */
         public static final int PAYLOAD = 200;
 
         private static final int GROUP = 24;
@@ -197,14 +197,14 @@ public final class CpgData {
 
         private PartialDeliver() {}
 
-        /** What is the same for all messages of a group. */
+        /** Returns a header with the fields that are the same for all messages of a group. */
         public static byte[] head(byte[] group) {
             byte[] head = MessageHeader.event(CpgMessages.PARTIAL_DELIVER, PAYLOAD);
             Field.putGroup(head, GROUP, group);
             return head;
         }
 
-        /** What is not. */
+        /** Fills in the header fields that differ from fragment to fragment. */
         public static void putFragment(byte[] head, int nodeId, int pid, int totalLength, int type, int payloadLength) {
             MessageHeader.putSize(head, PAYLOAD + payloadLength);
             Endian.LITTLE.putInt(head, TOTAL, totalLength);
@@ -214,7 +214,7 @@ public final class CpgData {
             Endian.LITTLE.putInt(head, TYPE, type);
         }
 
-        /** Bytes of the payload; -1 if the event does not hold them. */
+        /** Returns the length of the payload, or -1 if the event is too short for it. */
         public static int payloadLength(byte[] buffer, int offset, int length) {
             if (length < PAYLOAD) {
                 return -1;

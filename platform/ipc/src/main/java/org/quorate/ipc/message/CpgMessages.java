@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
-/** Messages of the cpg service (spec 40 §15), but for those that carry application data ({@link CpgData}). */
+/** The messages of the cpg service (spec 40 §15), except those that carry application data ({@link CpgData}). */
 public final class CpgMessages {
     public static final int JOIN = 0;
     public static final int LEAVE = 1;
@@ -45,9 +45,9 @@ public final class CpgMessages {
     private CpgMessages() {}
 
     /**
-     * 168 bytes: group @16, pid u32 @152, flags u32 @160.
+     * The request to join a group, 168 bytes: group @16, pid u32 @152, flags u32 @160.
      *
-     * @param group {@code null} if longer than 128 bytes
+     * @param group the name, or {@code null} if it is longer than 128 bytes
      */
     public record Join(byte @Nullable [] group, int pid, int flags) implements Message {
         private static final int BYTES = 168;
@@ -74,7 +74,7 @@ public final class CpgMessages {
         }
     }
 
-    /** 160 bytes: group @16, pid u32 @152. The server knows both already. */
+    /** The request to leave a group, 160 bytes: group @16, pid u32 @152. The server already knows both. */
     public record Leave(byte @Nullable [] group, int pid) implements Message {
         private static final int BYTES = 160;
         private static final int GROUP = 16;
@@ -95,7 +95,7 @@ public final class CpgMessages {
         }
     }
 
-    /** 152 bytes: group @16. */
+    /** The request for a group's members, 152 bytes: group @16. */
     public record MembershipGet(byte @Nullable [] group) implements Message {
         private static final int BYTES = 152;
         private static final int GROUP = 16;
@@ -113,10 +113,10 @@ public final class CpgMessages {
     }
 
     /**
-     * 160 bytes: group @16, type u32 @152.
+     * The request to start an iteration, 160 bytes: group @16, type u32 @152.
      *
-     * @param type 1 names only, 2 one group, 3 all
-     * @param group garbage unless the type is 2
+     * @param type 1 for names only, 2 for one group, 3 for all groups
+     * @param group the name, which is undefined unless the type is 2
      */
     public record IterationInitialize(int type, byte @Nullable [] group) implements Message {
         private static final int BYTES = 160;
@@ -139,7 +139,7 @@ public final class CpgMessages {
         }
     }
 
-    /** Iteration next and finalize, zero-copy execute, 24 bytes: handle u64 @16. */
+    /** The request for iteration next, iteration finalize or zero-copy execute, 24 bytes: handle u64 @16. */
     public record HandleRequest(int id, long handle) implements Message {
         private static final int BYTES = 24;
         private static final int HANDLE = 16;
@@ -159,7 +159,7 @@ public final class CpgMessages {
         }
     }
 
-    /** 152 bytes: size of the file u64 @16, its path char[128] @24. */
+    /** The request to allocate a zero-copy buffer, 152 bytes: size of the file u64 @16, its path char[128] @24. */
     public record ZeroCopyAllocate(long mapBytes, String path) implements Message {
         private static final int BYTES = 152;
         private static final int MAP_BYTES = 16;
@@ -183,7 +183,7 @@ public final class CpgMessages {
         }
     }
 
-    /** 32 bytes: size u64 @16, the server's address u64 @24. */
+    /** The request to free a zero-copy buffer, 32 bytes: size u64 @16, the server's address u64 @24. */
     public record ZeroCopyFree(long mapBytes, long serverAddress) implements Message {
         private static final int BYTES = 32;
         private static final int MAP_BYTES = 16;
@@ -206,7 +206,7 @@ public final class CpgMessages {
         }
     }
 
-    /** {@code mar_cpg_address_t}, 24 bytes: node u32 @0, pid u32 @8, reason u32 @16. */
+    /** A group member ({@code mar_cpg_address_t}), 24 bytes: node u32 @0, pid u32 @8, reason u32 @16. */
     public record Member(int nodeId, int pid, int reason) {
         private static final int PID = 8;
         private static final int REASON = 16;
@@ -236,7 +236,7 @@ public final class CpgMessages {
         }
     }
 
-    /** Always 9248 bytes: count u32 @24, 384 addresses @32. */
+    /** The response with a group's members, always 9248 bytes: count u32 @24, 384 addresses @32. */
     public record MembershipResponse(int error, List<Member> members) implements Message {
         private static final int BYTES = 9248;
         private static final int COUNT = 24;
@@ -268,7 +268,7 @@ public final class CpgMessages {
         }
     }
 
-    /** 32 bytes: node u32 @24. */
+    /** The response with the local node ID, 32 bytes: node u32 @24. */
     public record LocalGetResponse(int error, int nodeId) implements Message {
         private static final int BYTES = 32;
         private static final int NODE = 24;
@@ -288,7 +288,7 @@ public final class CpgMessages {
         }
     }
 
-    /** 32 bytes: handle u64 @24. */
+    /** The response to the start of an iteration, 32 bytes: handle u64 @24. */
     public record IterationInitializeResponse(int error, long handle) implements Message {
         private static final int BYTES = 32;
         private static final int HANDLE = 24;
@@ -308,7 +308,7 @@ public final class CpgMessages {
         }
     }
 
-    /** 168 bytes: group @24, node u32 @160, pid u32 @164. */
+    /** The response with the next entry of an iteration, 168 bytes: group @24, node u32 @160, pid u32 @164. */
     public record IterationNextResponse(int error, byte @Nullable [] group, int nodeId, int pid) implements Message {
         private static final int BYTES = 168;
         private static final int GROUP = 24;
@@ -336,8 +336,8 @@ public final class CpgMessages {
     }
 
     /**
-     * The membership of a group changed, 184+24(m+l+j) bytes. Mind the order: the counts are members, joined, left, the lists
-     * members, left, joined.
+     * The event for a membership change of a group, 184+24(m+l+j) bytes. The order of the counts (members, joined,
+     * left) differs from that of the lists (members, left, joined).
      *
      * <pre>
      *  24  group      name
@@ -400,7 +400,10 @@ public final class CpgMessages {
         }
     }
 
-    /** The ring's configuration, 48+4n bytes: ring id @24, n u32 @40, node ids @44 (early). */
+    /**
+     * The event for a new ring, 48+4n bytes: ring id @24, n u32 @40, node ids @44. The list starts before the end of
+     * the C structure.
+     */
     public record TotemConfiguration(RingId ringId, int[] nodes) implements Message {
         private static final int BASE = 48;
         private static final int RING = 24;

@@ -6,18 +6,21 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
-/** Composite fields that several messages have (spec 40 §10). Texts are bytes to the protocol; here one char is one byte. */
+/**
+ * Reads and writes the composite fields that several messages share (spec 40 §10). The protocol treats texts as bytes,
+ * so one char here is one byte.
+ */
 final class Field {
-    /** {@code mar_name_t}: length u16 @0, text @8, NUL filled. */
+    /** The size of {@code mar_name_t}: length u16 @0, text @8, padded with NUL. */
     static final int NAME_BYTES = 264;
 
     static final int NAME_TEXT_BYTES = 256;
 
-    /** {@code mar_cpg_name_t}: length u32 @0, bytes @8. */
+    /** The size of {@code mar_cpg_name_t}: length u32 @0, bytes @8. */
     static final int GROUP_BYTES = 136;
 
     static final int MAX_GROUP = 128;
-    /** Ring id: node u32 @0, sequence u64 @8. */
+    /** The size of a ring ID: node u32 @0, sequence u64 @8. */
     static final int RING_BYTES = 16;
 
     private static final int TEXT = 8;
@@ -25,7 +28,7 @@ final class Field {
 
     private Field() {}
 
-    /** The text of a NUL-terminated field. */
+    /** Returns the text of a NUL-terminated field. */
     static String text(byte[] buffer, int offset, int maxBytes) {
         int end = offset;
         while (end < offset + maxBytes && buffer[end] != 0) {
@@ -34,7 +37,7 @@ final class Field {
         return new String(buffer, offset, end - offset, StandardCharsets.ISO_8859_1);
     }
 
-    /** Writes a text into a field of zeros, cut so that one NUL remains. */
+    /** Writes a text into a zeroed field, truncating it so that one NUL remains. */
     static void putText(byte[] buffer, int offset, int maxBytes, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         System.arraycopy(bytes, 0, buffer, offset, Math.min(bytes.length, maxBytes - 1));
@@ -44,7 +47,7 @@ final class Field {
         return Endian.LITTLE.getU16(buffer, offset);
     }
 
-    /** The text up to its first NUL; the length field is not looked at, as in the original. */
+    /** Returns the name up to its first NUL. As in corosync, the length field is ignored. */
     static String name(byte[] buffer, int offset) {
         return text(buffer, offset + TEXT, NAME_TEXT_BYTES);
     }
@@ -54,7 +57,7 @@ final class Field {
         Endian.LITTLE.putShort(buffer, offset, Math.min(name.length(), NAME_TEXT_BYTES - 1));
     }
 
-    /** The bytes of a group's name; {@code null} if it says it is longer than possible. */
+    /** Returns the bytes of a group name, or {@code null} if its length field is out of range. */
     static byte @Nullable [] group(byte[] buffer, int offset) {
         int length = Endian.LITTLE.getInt(buffer, offset);
         if (length < 0 || length > MAX_GROUP) {
@@ -95,7 +98,7 @@ final class Field {
         }
     }
 
-    /** Whether {@code count} entries of a list lie inside a message. */
+    /** Returns whether a list of {@code count} entries fits into the message. */
     static boolean fits(int count, int entryBytes, int listOffset, int length) {
         return count >= 0 && count <= (length - listOffset) / entryBytes;
     }

@@ -1,7 +1,7 @@
 package org.quorate.ipc.message;
 
-/** A message in either direction. */
+/** An IPC request, response or event. */
 public interface Message {
-    /** The whole message with its header. */
+    /** Encodes the whole message, including its header. */
     byte[] encode();
 }

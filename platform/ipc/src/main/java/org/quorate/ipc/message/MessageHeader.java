@@ -3,10 +3,10 @@ package org.quorate.ipc.message;
 import org.quorate.base.wire.Endian;
 
 /**
- * How every message begins (spec 40 §10).
+ * Reads and writes the header of an IPC message (spec 40 §10).
  *
  * <pre>
- *  0  i32  id; numbers of requests, and of responses together with events, are per service
+ *  0  i32  id; each service numbers its requests, and separately its responses and events
  *  8  i32  size of the whole message
  * 16  i32  error, a cs_error_t; in responses and events only
  * </pre>
@@ -55,7 +55,7 @@ public final class MessageHeader {
         return Endian.LITTLE.getInt(message, offset + SIZE);
     }
 
-    /** Of a response; uninitialised memory in some of the original's events. */
+    /** Returns the error field of a response. In some of corosync's events, this field is uninitialized memory. */
     public static int error(byte[] message, int offset) {
         return Endian.LITTLE.getInt(message, offset + ERROR);
     }

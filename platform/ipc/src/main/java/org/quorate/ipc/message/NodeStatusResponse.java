@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
 /**
- * What knet knows of a node, version 1 (spec 40 §14): 4200 bytes, or 32 with an error.
+ * The response with knet's status of a node, version 1 (spec 40 §14): 4200 bytes, or 32 with an error.
  *
  * <pre>
  * 24  u32      version, 1
@@ -32,7 +32,7 @@ public record NodeStatusResponse(
         int version,
         List<LinkState> links)
         implements Message {
-    /** The version of the answer that clients can ask for. */
+    /** The version of the response that clients can request. */
     public static final int VERSION_1 = 1;
 
     private static final int BYTES = 4200;
@@ -50,7 +50,7 @@ public record NodeStatusResponse(
     private static final int MAX_LINKS = 8;
     private static final int OK = 1;
 
-    /** One link to the node; one that is not configured is all zero and empty. */
+    /** One link to the node. For a link that is not configured, all fields are zero or empty. */
     public record LinkState(
             boolean enabled,
             boolean connected,

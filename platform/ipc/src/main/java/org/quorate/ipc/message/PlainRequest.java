@@ -2,7 +2,7 @@ package org.quorate.ipc.message;
 
 import org.jspecify.annotations.Nullable;
 
-/** A request that is its header alone, 16 bytes. */
+/** A request that consists only of its header, 16 bytes. */
 public record PlainRequest(int id) implements Message {
     @Override
     public byte[] encode() {

@@ -3,7 +3,7 @@ package org.quorate.ipc.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response that is its header alone, 24 bytes.
+ * A response that consists only of its header, 24 bytes.
  *
  * @param error a {@code cs_error_t}
  */

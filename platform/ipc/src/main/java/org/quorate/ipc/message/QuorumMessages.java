@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
-/** Messages of the quorum service (spec 40 §12). Lists marked "early" begin before the end of their C structure. */
+/** The messages of the quorum service (spec 40 §12). Lists marked "early" start before the end of their C structure. */
 public final class QuorumMessages {
     public static final int GET_QUORATE = 0;
     public static final int TRACK_START = 1;
@@ -23,9 +23,9 @@ public final class QuorumMessages {
     private QuorumMessages() {}
 
     /**
-     * Track start, and choice of a model (id 4), 24 bytes: the number u32 @16 is track flags, or the model.
+     * The request to start tracking or to select a model (id 4), 24 bytes: u32 @16.
      *
-     * @param number flags of {@code TrackFlags}, or 0 or 1
+     * @param number the flags of {@code TrackFlags}, or the model, 0 or 1
      */
     public record NumberRequest(int id, int number) implements Message {
         private static final int BYTES = 24;
@@ -46,7 +46,7 @@ public final class QuorumMessages {
         }
     }
 
-    /** Whether quorate (id 0), or the type (ids 4 and 5), 32 bytes: u32 @24. */
+    /** The response with the quorate flag (id 0) or the quorum type (ids 4 and 5), 32 bytes: u32 @24. */
     public record NumberResponse(int id, int error, int number) implements Message {
         private static final int BYTES = 32;
         private static final int NUMBER = 24;
@@ -69,7 +69,7 @@ public final class QuorumMessages {
     }
 
     /**
-     * Model 0's only event, 48+4n bytes.
+     * The only event of model 0, 48+4n bytes.
      *
      * <pre>
      * 24  i32     quorate
@@ -111,7 +111,7 @@ public final class QuorumMessages {
     }
 
     /**
-     * Model 1's report of quorum, 56+4n bytes.
+     * The quorum event of model 1, 56+4n bytes.
      *
      * <pre>
      * 24  i32     quorate
@@ -153,7 +153,7 @@ public final class QuorumMessages {
     }
 
     /**
-     * Model 1's report of members, 64+4(m+j+l) bytes.
+     * The node list event of model 1, 64+4(m+j+l) bytes.
      *
      * <pre>
      * 24  ring      ring id

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
-/** Messages of the votequorum service (spec 40 §13). */
+/** The messages of the votequorum service (spec 40 §13). */
 public final class VotequorumMessages {
     public static final int GET_INFO = 0;
     public static final int SET_EXPECTED = 1;
@@ -19,7 +19,7 @@ public final class VotequorumMessages {
     public static final int DEVICE_POLL = 8;
     public static final int DEVICE_MASTER_WINS = 9;
 
-    /** Of all answers without a body. */
+    /** The ID of all responses that have no body. */
     public static final int STATUS_RESPONSE = 0;
 
     public static final int INFO_RESPONSE = 1;
@@ -32,7 +32,7 @@ public final class VotequorumMessages {
 
     private VotequorumMessages() {}
 
-    /** Get info (node id) or set expected votes (votes), 24 bytes: u32 @16. */
+    /** The request for get info (with a node ID) or set expected votes (with the votes), 24 bytes: u32 @16. */
     public record NumberRequest(int id, int number) implements Message {
         private static final int BYTES = 24;
         private static final int NUMBER = 16;
@@ -52,7 +52,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** 24 bytes: votes u32 @16, node id u32 @20. */
+    /** The request to set a node's votes, 24 bytes: votes u32 @16, node id u32 @20. */
     public record SetVotes(int votes, int nodeId) implements Message {
         private static final int BYTES = 24;
         private static final int VOTES = 16;
@@ -74,7 +74,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** 32 bytes: context u64 @16, flags u32 @24. */
+    /** The request to start tracking, 32 bytes: context u64 @16, flags u32 @24. */
     public record TrackStart(long context, int flags) implements Message {
         private static final int BYTES = 32;
         private static final int CONTEXT = 16;
@@ -97,7 +97,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** Register and unregister, 272 bytes: name char[255] @16. */
+    /** The request to register or unregister the quorum device, 272 bytes: name char[255] @16. */
     public record DeviceRequest(int id, String name) implements Message {
         private static final int BYTES = 272;
         private static final int NAME = 16;
@@ -117,7 +117,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** 528 bytes: old name char[255] @16, new name char[255] @271. */
+    /** The request to rename the quorum device, 528 bytes: old name char[255] @16, new name char[255] @271. */
     public record DeviceUpdate(String oldName, String newName) implements Message {
         private static final int BYTES = 528;
         private static final int OLD = 16;
@@ -140,7 +140,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** 296 bytes: name char[255] @16, cast vote i32 @272, ring id @280. */
+    /** The quorum device's poll request, 296 bytes: name char[255] @16, cast vote i32 @272, ring id @280. */
     public record DevicePoll(String name, boolean castVote, RingId ringId) implements Message {
         private static final int BYTES = 296;
         private static final int NAME = 16;
@@ -166,7 +166,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** 280 bytes: name char[255] @16, allow u32 @272. */
+    /** The request to set the quorum device's master-wins flag, 280 bytes: name char[255] @16, allow u32 @272. */
     public record DeviceMasterWins(String name, boolean allow) implements Message {
         private static final int BYTES = 280;
         private static final int NAME = 16;
@@ -190,7 +190,7 @@ public final class VotequorumMessages {
     }
 
     /**
-     * What get info answers, 320 bytes.
+     * The response to get info, 320 bytes.
      *
      * <pre>
      * 24  u32        node id
@@ -223,7 +223,7 @@ public final class VotequorumMessages {
         private static final int COUNT = 9;
         private static final int DEVICE_NAME = 60;
 
-        /** For an error other than OK; the body means nothing. */
+        /** Returns a response with an error other than OK. Its body is meaningless. */
         public static InfoResponse failure(int error) {
             return new InfoResponse(error, 0, 0, 0, 0, 0, 0, 0, 0, 0, "");
         }
@@ -262,7 +262,10 @@ public final class VotequorumMessages {
     /** One node in {@link QuorumEvent}; node 0 is the quorum device. */
     public record NodeState(int nodeId, int state) {}
 
-    /** 48+8n bytes: quorate u32 @24, context u64 @32, n u32 @40, n times node u32 and state u32 @48. */
+    /**
+     * The event for a quorum change, 48+8n bytes: quorate u32 @24, context u64 @32, n u32 @40, n times node u32 and
+     * state u32 @48.
+     */
     public record QuorumEvent(boolean quorate, long context, List<NodeState> nodes) implements Message {
         private static final int QUORATE = 24;
         private static final int CONTEXT = 32;
@@ -309,7 +312,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** 40 bytes: context u64 @24, expected votes u32 @32. */
+    /** The event for a change of the expected votes, 40 bytes: context u64 @24, expected votes u32 @32. */
     public record ExpectedVotesEvent(long context, int expectedVotes) implements Message {
         private static final int BYTES = 40;
         private static final int CONTEXT = 24;
@@ -332,7 +335,7 @@ public final class VotequorumMessages {
         }
     }
 
-    /** 56+4n bytes: context u64 @24, ring id @32, n u32 @48, node ids @56. */
+    /** The event for a new node list, 56+4n bytes: context u64 @24, ring id @32, n u32 @48, node ids @56. */
     public record NodeListEvent(long context, RingId ringId, int[] nodes) implements Message {
         private static final int CONTEXT = 24;
         private static final int RING = 32;

@@ -1,6 +1,7 @@
 /**
- * The messages of the services' clients (spec 40 §10 to §15, §17), one record a message with its layout. A decoder takes whatever
- * the client sent and gives {@code null} for what does not hold together; encoders write zero into padding.
+ * Defines the messages between the services and their clients (spec 40 §10 to §15, §17), with one record per message
+ * that documents its layout. Decoders accept arbitrary input and return {@code null} if it is malformed. Encoders fill
+ * padding with zeros.
  */
 @NullMarked
 package org.quorate.ipc.message;

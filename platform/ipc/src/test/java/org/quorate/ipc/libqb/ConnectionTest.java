@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
-/** Our server and our client, over both transports. */
+/** Tests Quorate's server with Quorate's client, over both transports. */
 class ConnectionTest {
-    /** What depends on which of two threads is first shows in some of them. */
+    /** The number of repetitions, enough for a race between two threads to show in some of them. */
     private static final int ROUNDS = 300;
 
     private static final int BUFFER = 64 * 1024;
@@ -83,7 +83,7 @@ class ConnectionTest {
     void eventsKeepTheirOrderWhenTheRingIsFullAndTheClientReadsLate(TransportKind kind) throws Exception {
         try (ServerThread server = new ServerThread(settings(kind), service);
                 IpcClient client = connect(settings(kind))) {
-            int events = 120; // twice what the ring holds
+            int events = 120; // This is twice what the ring holds.
             for (int i = 0; i < events; i++) {
                 byte[] request = EchoService.message(EchoService.EVENT, 1200, i);
                 while (client.send(request, request.length, IpcClient.ORDINARY) == -Errno.EAGAIN) {
@@ -116,7 +116,7 @@ class ConnectionTest {
         }
     }
 
-    /** Sends what comes back as an event until the server has taken that much or ends a connection. */
+    /** Sends requests that are echoed as events until the server has read that many bytes or closes a connection. */
     private void fill(IpcClient client, int bytes) {
         byte[] request = EchoService.message(EchoService.EVENT, 8000, 1);
         for (int sent = 0; sent < bytes; sent += request.length) {
@@ -140,7 +140,7 @@ class ConnectionTest {
                     await(() -> client.send(request, request.length, IpcClient.MULTICAST) == 0);
                     sent++;
                 }
-                // The server has a turn before each try, so only holding the client back can end this.
+                // The server runs one iteration before each attempt, so only flow control can end this loop.
                 for (int refusals = 0; refusals < 20; ) {
                     server.advance(0);
                     byte[] request = EchoService.message(EchoService.EVENT, 8000, sent);
@@ -252,7 +252,10 @@ class ConnectionTest {
         server.onLoop(IpcServer::updateRate);
     }
 
-    /** The ring began to synchronise while the request lay there: taken now, a multicast would be refused to nobody. */
+    /**
+     * The ring started to synchronize while the request was waiting. A multicast read now could not be refused and
+     * would be lost.
+     */
     @ParameterizedTest
     @EnumSource(TransportKind.class)
     void requestWaitsWhenTheServiceStoppedBeforeItsClientsCouldKnow(TransportKind kind) throws Exception {
@@ -263,7 +266,7 @@ class ConnectionTest {
             for (int round = 0; round < ROUNDS; round++) {
                 int before = service.requests.get();
                 AtomicInteger sent = new AtomicInteger(1);
-                // as in a daemon: not between the server's look at the rate and its taking a request
+                // As in a daemon, the rate does not change between the server's check and its reading of a request.
                 server.onLoop(_ -> service.rate = RequestRate.OFF_MULTICAST);
                 assertThat(client.send(silent, 32, IpcClient.MULTICAST)).isZero();
                 await(() -> isHeldBack(client, silent, sent));
@@ -295,7 +298,7 @@ class ConnectionTest {
         }
     }
 
-    /** A socket cannot be looked into, so there all requests wait. */
+    /** The socket transport cannot peek, so there all requests wait. */
     @Test
     void whatNeedsNoRingIsAnsweredWhileOtherRequestsWait() throws Exception {
         IpcSettings settings = settings(TransportKind.SHM);

@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.quorate.base.wire.Endian;
 import org.quorate.posix.local.PeerCredentials;
 
-/** Answers every request with its own bytes; id 7 has no answer; id 9 comes back as an event, id 10 as both; id 11 never waits, id 12 not for long. */
+/**
+ * Answers every request with its own bytes. ID 7 has no answer, ID 9 is echoed as an event, and ID 10 as both. ID 11 is
+ * never held, and ID 12 only for a limited time.
+ */
 final class EchoService implements IpcService {
     static final int SILENT = 7;
     static final int EVENT = 9;
@@ -62,7 +65,7 @@ final class EchoService implements IpcService {
         };
     }
 
-    /** A request of this size whose bytes tell where they belong. */
+    /** Returns a request of this size whose bytes depend on their position. */
     static byte[] message(int id, int length, int seed) {
         byte[] message = new byte[length];
         for (int i = 16; i < length; i++) {

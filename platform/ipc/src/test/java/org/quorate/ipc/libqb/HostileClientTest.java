@@ -19,7 +19,10 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixSocket;
 
-/** What a client does to the memory it shares with the server ends that client and nothing else. */
+/**
+ * Checks that a client that corrupts the memory it shares with the server is disconnected, and that nothing else is
+ * affected.
+ */
 class HostileClientTest {
     private static final int BUFFER = 64 * 1024;
     private static final int WRITE = 0;
@@ -80,7 +83,7 @@ class HostileClientTest {
             bad.spoil("request", "data", memory -> memory.set(JAVA_INT, 0, 0x7FFFFFF0));
             bad.wake();
             expectTheEnd(1);
-            assertThat(lines()).anyMatch(line -> line.contains("spoilt its request channel"));
+            assertThat(lines()).anyMatch(line -> line.contains("corrupted its request channel"));
         }
     }
 
@@ -147,7 +150,7 @@ class HostileClientTest {
         }
     }
 
-    /** Compiled code raises the fault late; it must still be inside the guarded part. */
+    /** Compiled code raises the fault late, and it must still be raised inside the guarded block. */
     @Test
     void truncationUnderLoadNeverReachesTheLoop() throws PosixException {
         byte[] request = EchoService.message(1, 3000, 1);
@@ -184,7 +187,7 @@ class HostileClientTest {
             int sent = i % 3 == 0 ? 0 : i % 3 == 1 ? 24 : 1;
             assertThat(socket.write(garbage, 0, sent)).isEqualTo(sent);
             if (i % 64 == 0) {
-                goodStillWorks(); // lets the server accept
+                goodStillWorks(); // This lets the server accept.
             }
         }
         goodStillWorks();

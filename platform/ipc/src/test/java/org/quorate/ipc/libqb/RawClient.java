@@ -18,7 +18,7 @@ import org.quorate.posix.event.Poll;
 import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixSocket;
 
-/** A client that has the rings in its hands and may do with them what it likes. */
+/** A client with direct access to the ring buffers, which it may corrupt. */
 final class RawClient implements AutoCloseable {
     final UnixSocket setup;
     final SetupResponse names;
@@ -49,7 +49,7 @@ final class RawClient implements AutoCloseable {
         int _ = setup.write(new byte[1], 0, 1);
     }
 
-    /** Calls and checks that the answer comes. */
+    /** Sends a request and checks that the answer arrives. */
     void echo(byte[] message) {
         put(message);
         wake();
@@ -66,7 +66,7 @@ final class RawClient implements AutoCloseable {
         return Path.of(name + '-' + part);
     }
 
-    /** Changes a file behind the server's back. */
+    /** Modifies a shared file without the server's knowledge. */
     void spoil(String kind, String part, Consumer<MemorySegment> change) {
         try (Arena mapping = Arena.ofConfined();
                 FileChannel channel =

@@ -17,9 +17,9 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
 
-/** A server with a loop of its own, as the daemon would drive it. */
+/** Runs a server on its own event loop, as the daemon does. */
 final class ServerThread implements AutoCloseable {
-    /** Small, so that a test reaches them soon. */
+    /** Small limits, which a test reaches quickly. */
     static final EventLimits LIMITS = new EventLimits(64 * 1024, 256 * 1024, 1_000_000_000);
 
     static final long EVENT_MEMORY_BYTES = 1024 * 1024;
@@ -47,7 +47,9 @@ final class ServerThread implements AutoCloseable {
 
     private final IpcServer server;
 
-    /** An abstract name that is this test run's alone, buffers in the directory. */
+    /**
+     * Returns settings with an abstract name that is unique to this test run, and with the buffers in the directory.
+     */
     static IpcSettings settings(String name, TransportKind kind, Path directory) {
         String service = name + ProcessHandle.current().pid();
         return new IpcSettings(service, kind, null, directory.toString(), 2000, 16 << 20, LIMITS);
@@ -107,7 +109,7 @@ final class ServerThread implements AutoCloseable {
         advance(0);
     }
 
-    /** Lets the server see what clients have done so far, and then lets its time pass. */
+    /** Lets the server process what the clients have done so far, and then advances its clock. */
     void advance(long nanos) {
         onLoop(ipc -> {
             long now = nowNanos();
@@ -117,7 +119,7 @@ final class ServerThread implements AutoCloseable {
         });
     }
 
-    /** Runs on the loop's thread and waits for the end. */
+    /** Runs the action on the loop's thread and waits for it to finish. */
     void onLoop(Consumer<IpcServer> action) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         tasks.add(() -> {

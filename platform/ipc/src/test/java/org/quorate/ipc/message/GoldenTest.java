@@ -21,14 +21,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every message captured from the original is read, and written again as it was, but for padding. */
+/**
+ * Decodes every message captured from corosync and checks that encoding it gives the same bytes, except for padding.
+ */
 class GoldenTest {
     private interface Decoder {
         @Nullable
         Message decode(byte[] buffer, int offset, int length);
     }
 
-    /** By service, direction and id, as in the names of the files. */
+    /** The decoders by service, direction and ID, as in the file names. */
     private static final Map<String, Decoder> DECODERS = decoders();
 
     private static Map<String, Decoder> decoders() {
@@ -232,7 +234,10 @@ class GoldenTest {
         }
     }
 
-    /** Where padding begins and ends, by kind, or by name for what an error leaves unset (spec 40 §10). */
+    /**
+     * The start and end offsets of the padding, by message kind, or by file name for fields that an error leaves unset
+     * (spec 40 §10).
+     */
     private static final Map<String, int[]> PADDING = Map.ofEntries(
             Map.entry("cfg/evt-10", new int[] {28, 32}),
             Map.entry("cfg/res-00", new int[] {28, 32, 44, 2080, 2084, 10272}),
@@ -255,7 +260,7 @@ class GoldenTest {
             Map.entry("votequorum/res-01", new int[] {315, 320}),
             Map.entry("votequorum/res-01-getinfo-err12", new int[] {24, 320}));
 
-    /** Messages whose list begins before the end of the structure have these bytes unused at their end. */
+    /** The number of unused bytes at the end of a message whose list starts before the end of the structure. */
     private static final int EARLY_LIST_TAIL = 4;
 
     private static boolean isGarbage(String name, int at, int size) {
