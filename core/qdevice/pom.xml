@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-qdevice</artifactId>
   <name>Quorate qdevice</name>
-  <description>The quorum device and its server, without sockets and clocks.</description>
+  <description>The logic of the QDevice and of qnetd, without sockets or clocks.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>

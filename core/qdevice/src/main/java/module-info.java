@@ -1,4 +1,4 @@
-/** The quorum device and its server, without sockets and clocks. */
+/** Implements the logic of the QDevice and of qnetd, without sockets or clocks. */
 module org.quorate.qdevice {
     requires transitive org.quorate.base;
     requires org.quorate.config;

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** What the option {@code -S} sets (spec 80 §11). */
+/** Holds the advanced settings that the option {@code -S} sets (spec 80 §11). */
 public final class AdvancedSettings {
-    // name | default | the least number, or what else the value is
+    // The columns are the name, the default, and either the minimum of a number or the type of the value.
     private static final String OF_BOTH = """
             lock_file                          | /var/run/%1$s/%1$s.pid  | text
             local_socket_file                  | /var/run/%1$s/%1$s.sock | text
@@ -80,7 +80,11 @@ public final class AdvancedSettings {
         return new AdvancedSettings(OF_BOTH.formatted("corosync-qdevice") + OF_DEVICE);
     }
 
-    /** @param assignments {@code name=value}, with commas between them */
+    /**
+     * Applies the argument of {@code -S}.
+     *
+     * @param assignments a comma-separated list of {@code name=value}
+     */
     public void set(String assignments, Consumer<String> warnings) throws UnusableSetting {
         for (String assignment : assignments.split(",")) {
             String[] parts = assignment.split("=", 2);

@@ -1,25 +1,32 @@
 package org.quorate.qdevice;
 
-/** One end of a TCP connection. No call waits, and none calls back. */
+/** One end of a TCP connection. No method blocks or calls back. */
 public interface Connection {
-    /** Is told what comes, until either end has closed it. */
+    /** Receives the incoming messages until either end closes the connection. */
     interface Receiver {
-        /** A whole message; of one that is longer than allowed only the header. */
+        /** Receives a complete message, or only the header of a message that exceeds the size limit. */
         void onMessage(byte[] message);
 
-        /** @param failure empty if the other end has closed it in order */
+        /**
+         * Signals that the connection is closed.
+         *
+         * @param failure the error, or an empty string if the peer closed the connection cleanly
+         */
         void onClosed(String failure);
     }
 
     void send(byte[] message);
 
-    /** Called while a message is handled: what is sent or read afterwards goes through TLS. */
+    /**
+     * Switches to TLS for everything that is sent or read from now on. It must be called while a message is being
+     * handled.
+     */
     void startTls();
 
-    /** Whether the other end has shown a trusted certificate with this name. */
+    /** Returns whether the peer has presented a trusted certificate with this name. */
     boolean isCertifiedAs(String name);
 
-    /** Whether this end was asked for its certificate, and has sent it. */
+    /** Returns whether this end was asked for its certificate and has sent it. */
     boolean hasSentCertificate();
 
     void close();

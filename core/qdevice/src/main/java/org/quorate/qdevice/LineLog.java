@@ -2,7 +2,7 @@ package org.quorate.qdevice;
 
 import org.quorate.base.log.Level;
 
-/** Where device and server report (spec 80 §13). A text may have in it what the network sent. */
+/** The log of the QDevice and of qnetd (spec 80 §13). A text may contain data that was received from the network. */
 @FunctionalInterface
 public interface LineLog {
     void log(Level level, String text);

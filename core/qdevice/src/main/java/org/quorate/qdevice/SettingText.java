@@ -3,7 +3,7 @@ package org.quorate.qdevice;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How values and command lines are written (spec 80 §7.1, §11). */
+/** Parses the values of settings, and command lines (spec 80 §7.1, §11). */
 public final class SettingText {
     private SettingText() {}
 
@@ -25,7 +25,9 @@ public final class SettingText {
         return Long.parseLong(text);
     }
 
-    /** Blanks part words, double quotes join them, and a backslash protects the next character. */
+    /**
+     * Splits a line into words at whitespace. Double quotes group words, and a backslash escapes the next character.
+     */
     public static List<String> words(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

@@ -1,6 +1,6 @@
 package org.quorate.qdevice;
 
-/** The text of a status, in its short or its verbose form. */
+/** Builds the text of a status report in its short or its verbose form. */
 public final class StatusLines {
     private final StringBuilder text = new StringBuilder();
     private final boolean isVerbose;
@@ -27,7 +27,7 @@ public final class StatusLines {
         addIf(isVerbose, line);
     }
 
-    /** Somebody else's text, which must not begin a line or steer a terminal. */
+    /** Sanitizes untrusted text, so that it can neither start a new line nor control a terminal. */
     public static String printable(String foreign) {
         return foreign.replaceAll("[\\p{Cc}\\p{Cs}]", "?");
     }

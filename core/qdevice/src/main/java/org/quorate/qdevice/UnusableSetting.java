@@ -1,6 +1,6 @@
 package org.quorate.qdevice;
 
-/** A setting with which a device or a server cannot run. The message is for the operator. */
+/** Thrown for a setting with which the QDevice or qnetd cannot run. The message is meant for the operator. */
 public final class UnusableSetting extends Exception {
     public UnusableSetting(String message) {
         super(message);

@@ -1,4 +1,4 @@
-/** What the quorum device and its server share. */
+/** Contains the types that the QDevice and qnetd share. */
 @NullMarked
 package org.quorate.qdevice;
 

@@ -5,13 +5,13 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Keeps what is sent. */
+/** Records the messages that are sent. */
 final class KeptConnection implements Connection {
     final Deque<byte[]> sent = new ArrayDeque<>();
     boolean isClosed;
     private boolean hasTls;
 
-    /** In hexadecimal. */
+    /** Removes the recorded messages and returns them in hexadecimal. */
     List<String> take() {
         List<String> all = sent.stream().map(HexFormat.of()::formatHex).toList();
         sent.clear();

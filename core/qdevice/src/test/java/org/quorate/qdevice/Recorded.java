@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.quorate.base.time.TimerQueue;
 
-/** What corosync-qdevice and corosync-qnetd 3.0.3 did. */
+/** Reads the recordings of corosync-qdevice and corosync-qnetd 3.0.3. */
 final class Recorded {
     private Recorded() {}
 

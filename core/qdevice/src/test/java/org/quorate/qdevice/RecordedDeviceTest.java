@@ -33,7 +33,7 @@ import org.quorate.qdevice.wire.Heuristics;
 import org.quorate.qdevice.wire.NodeInfo;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** Devices with a server send and show what the originals did. */
+/** Checks that devices with a server send and display the same as corosync-qdevice and corosync-qnetd did. */
 class RecordedDeviceTest {
     private static final String PLAIN = "timeout=2500 net.tls=off";
 
@@ -52,7 +52,11 @@ class RecordedDeviceTest {
         boolean votes;
         boolean hasFailed;
 
-        /** @param keys below quorum.device */
+        /**
+         * Creates a node.
+         *
+         * @param keys the keys under quorum.device
+         */
         Machine(int id, String keys) throws UnusableSetting {
             this.id = id;
             Map<String, String> map = new HashMap<>(Map.of(
@@ -171,7 +175,7 @@ class RecordedDeviceTest {
         form(PLAIN);
         split();
         heal();
-        // echoes and confirmations are numbered by time and by the server
+        // The numbers of Echo requests depend on time, and those of confirmations on the server.
         Predicate<String> isRequest = hex -> hex.matches("000[036a].*");
         assertThat(machines.getFirst().sent.stream().filter(isRequest))
                 .containsExactlyElementsOf(Recorded.read("captures/ffsplit2.messages")
@@ -267,7 +271,7 @@ class RecordedDeviceTest {
                 "net.tie_breaker=0; valid_node_id",
                 "net.tls=maybe; net.tls value is not valid.",
                 "heuristics.timeout=999; <1000,120000>",
-                "net.second_host=10.78.0.9; another server than host"
+                "net.second_host=10.78.0.9; must not be the same server as host"
             })
     void aWrongSettingIsNamed(String key, String words) {
         assertThatThrownBy(() -> new Machine(1, key))
@@ -275,7 +279,7 @@ class RecordedDeviceTest {
                 .hasMessageEndingWith(words);
     }
 
-    /** Whatever answers came, it votes again when they are sound. */
+    /** After any corrupt answers, the device votes again once the answers are valid. */
     @Property(tries = 200)
     void damagedAnswersDoNoLastingHarm(@ForAll long seed) throws UnusableSetting {
         RecordedDeviceTest fresh = new RecordedDeviceTest();

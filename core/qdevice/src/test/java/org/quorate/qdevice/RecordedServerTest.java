@@ -59,7 +59,7 @@ class RecordedServerTest {
             }
         }
 
-        /** Takes what was sent, as the recording client did. */
+        /** Collects the sent messages, as the recording client did. */
         void collect(Map<String, List<String>> received, boolean confirms) {
             while (connections.values().stream().anyMatch(connection -> !connection.sent.isEmpty())) {
                 connections.forEach((client, connection) -> connection.take().forEach(hex -> {
@@ -146,7 +146,7 @@ class RecordedServerTest {
                 }));
     }
 
-    /** Of running clusters: those that have the beginning of their connections, and no TLS. */
+    /** Replays the captures of running clusters that include the start of their connections and do not use TLS. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -172,8 +172,8 @@ class RecordedServerTest {
                 requests.add(event);
             }
         }
-        // A capture does not show in which order the server read what came together: a request may overtake those of
-        // other clients.
+        // A capture does not show in which order the server read simultaneous requests, so a request may overtake those
+        // of other clients.
         for (int right = answeredAlike(requests, answers);
                 right <= requests.size();
                 right = answeredAlike(requests, answers)) {
@@ -185,7 +185,7 @@ class RecordedServerTest {
         }
     }
 
-    /** With one request near this place moved back, by up to 10 ms. */
+    /** Returns the orders in which one request near this position is delayed by up to 10 ms. */
     private static Stream<List<JsonNode>> otherOrders(List<JsonNode> requests, int place) {
         List<List<JsonNode>> orders = new ArrayList<>();
         for (int from = Math.max(0, place - 4); from <= place; from++) {
@@ -205,7 +205,10 @@ class RecordedServerTest {
         return orders.stream();
     }
 
-    /** How many requests get the recorded answers; one more than there are if no answer is missing either. */
+    /**
+     * Returns how many requests get the recorded answers, or one more than the number of requests if no answer is
+     * missing either.
+     */
     private static int answeredAlike(List<JsonNode> requests, Map<String, String> answers) {
         Stage stage = new Stage();
         Map<String, String> given = new HashMap<>();
@@ -227,7 +230,7 @@ class RecordedServerTest {
         return requests.size() + (given.equals(answers) ? 1 : 0);
     }
 
-    /** Damaged requests at any point of a conversation are answered, and leave nothing behind. */
+    /** Corrupt requests at any point of a connection are answered, and leave no state behind. */
     @Property
     void noRequestEndsTheServer(@ForAll long seed) {
         RandomSource random = RandomSource.seeded(seed);

@@ -3,9 +3,9 @@ package org.quorate.qdevice.device;
 import org.quorate.qdevice.wire.Option;
 import org.quorate.qdevice.wire.Options;
 
-/** Why a device gives a connection up (spec 80 §4.4). The message is for the log. */
+/** The reason why the QDevice closes its connection to qnetd (spec 80 §4.4). The message is meant for the log. */
 final class Breach extends Exception {
-    /** Whether another connection would end alike. */
+    /** Whether the error is permanent, so that a new connection would fail in the same way. */
     final boolean isLasting;
 
     Breach(String message, boolean isLasting) {

@@ -53,7 +53,8 @@ record ConfiguredNodes(List<NodeInfo> nodes, OptionalLong version) {
         }
         IpAddress address = IpAddress.parseLikeLibc(map.text(node + "ring0_addr", ""));
         if (address == null || address.isV6()) {
-            throw new UnusableSetting(node + "nodeid is missing, and ring0_addr is no IPv4 address to take for it");
+            throw new UnusableSetting(
+                    node + "nodeid is missing, and cannot be derived because ring0_addr is not an IPv4 address");
         }
         return ByteBuffer.wrap(address.toBytes()).getInt()
                 & (map.text("totem.clear_node_high_bit", "").equals("yes") ? Integer.MAX_VALUE : -1);

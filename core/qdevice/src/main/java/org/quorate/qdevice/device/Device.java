@@ -14,12 +14,15 @@ import org.quorate.qdevice.UnusableSetting;
 import org.quorate.qdevice.device.Grant.Stance;
 import org.quorate.qdevice.wire.NodeInfo;
 
-/** What corosync-qdevice is, as a deterministic object of one thread. It begins to work with the first {@link #onRing}. */
+/**
+ * Implements corosync-qdevice as a deterministic, single-threaded object. It starts working with the first
+ * {@link #onRing}.
+ */
 public final class Device {
-    /** The process group in which devices with two servers agree on one. */
+    /** The CPG group in which QDevices that have two qnetd servers agree on one of them. */
     public static final String GROUP = "quorate_qdevice_v1";
 
-    /** What the engine was told. */
+    /** A poll that was sent to corosync. */
     record Poll(boolean castsVote, RingId ring, long nanos) {}
 
     final DeviceSettings settings;
@@ -32,13 +35,17 @@ public final class Device {
     final ServerChoice choice;
     Poll lastPoll = new Poll(false, RingId.NONE, 0);
 
-    /** The engine has a new ring, and does nothing for its clients until it is polled or {@code sync_timeout} is over. */
+    /** Whether corosync has a new ring and serves no clients until it is polled or {@code sync_timeout} expires. */
     boolean engineWaits;
 
     private final Timer nextVote;
     private boolean isHandingOver;
 
-    /** @param map the values that the settings were read from */
+    /**
+     * Creates the device.
+     *
+     * @param map the cmap values from which the settings were read
+     */
     public Device(DeviceSettings settings, Map<String, String> map, DeviceHost host, Timers timers, RandomSource random)
             throws UnusableSetting {
         this.settings = settings;
@@ -55,11 +62,11 @@ public final class Device {
         }
     }
 
-    // ---- what the engine tells
+    // ---- Events from corosync
 
     public void onRing(RingId ring, List<Integer> members) {
         if (members.isEmpty()) {
-            // an engine that has only just started
+            // corosync has only just started.
             return;
         }
         boolean isFirst = partition.members.isEmpty();
@@ -86,16 +93,19 @@ public final class Device {
         partition.expectedVotes = votes;
     }
 
-    /** The map has changed. Nodes and heuristics follow it. */
+    /** Applies a change of the cmap to the node list and the heuristics. */
     public void onConfiguration(Map<String, String> values) throws UnusableSetting {
         MapValues map = new MapValues(values);
         if (!DeviceSettings.servers(map).equals(settings.servers)) {
-            host.log(Level.WARNING, "corosync.conf names other servers now. Restart corosync-qdevice on every node");
+            host.log(
+                    Level.WARNING,
+                    "The qnetd servers in corosync.conf have changed. Restart corosync-qdevice on every node");
             choice.retire();
         }
         if (DeviceSettings.timeout(map) != settings.timeoutMillis) {
-            // the engine has it already, and lease and handover depend on it
-            throw new UnusableSetting("quorum.device.timeout has changed. Ending, to be started with the new one");
+            // corosync already uses the new timeout, and the lease and the handover depend on it.
+            throw new UnusableSetting(
+                    "quorum.device.timeout has changed. Exiting, because the new value needs a restart");
         }
         partition.configured = ConfiguredNodes.read(map, settings);
         HeuristicsPlan plan = HeuristicsPlan.read(map, settings, host);
@@ -107,7 +117,7 @@ public final class Device {
         vote();
     }
 
-    /** The nodes that have a member in {@link #GROUP}, which only a device with two servers joins. */
+    /** Sets the nodes that have a member in {@link #GROUP}. Only a device with two qnetd servers joins that group. */
     public void onGroup(Set<Integer> nodeIds) {
         choice.onGroup(nodeIds);
     }
@@ -116,7 +126,7 @@ public final class Device {
         choice.onMessage(senderNodeId, message);
     }
 
-    // ---- what follows
+    // ---- Reactions
 
     private void sendNews() {
         if (!heuristics.isAwaited()) {
@@ -144,7 +154,10 @@ public final class Device {
                 .orElseThrow();
     }
 
-    /** Polls if there is news or it is time. Lets a new ring wait only where that can save the vote which the node has. */
+    /**
+     * Polls corosync if the vote has changed or the poll interval has passed. It delays a new ring only if that can
+     * preserve the vote that the node has.
+     */
     void vote() {
         if (partition.members.isEmpty()) {
             return;
@@ -167,7 +180,7 @@ public final class Device {
             host.log(
                     Level.NOTICE,
                     "qnetd gives this node the vote. It counts in " + left
-                            + " ms, when no absent node can have it any more");
+                            + " ms, when any vote held by an absent node has expired");
         }
         isHandingOver = left > 0;
         nextVote.start(links.stream()

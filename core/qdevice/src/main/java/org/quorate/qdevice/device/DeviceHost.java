@@ -7,27 +7,27 @@ import org.quorate.qdevice.Connection;
 import org.quorate.qdevice.LineLog;
 import org.quorate.qdevice.wire.Heuristics;
 
-/** What a {@link Device} does to the world. Nothing calls back from within a call. */
+/** Carries out the side effects of a {@link Device}. No method calls back into the device before it returns. */
 public interface DeviceHost extends LineLog {
     /**
-     * Begins to connect. What is sent meanwhile waits.
+     * Starts connecting to a qnetd. Messages sent in the meantime are queued.
      *
-     * @param server its place in {@link DeviceSettings#servers}
+     * @param server the index in {@link DeviceSettings#servers}
      */
     Connection connect(int server, Connection.Receiver receiver);
 
-    /** Tells the engine; one that has another ring by now ignores it (spec 80 §8.3). */
+    /** Reports the vote to corosync, which ignores it if its ring has changed in the meantime (spec 80 §8.3). */
     void poll(boolean castsVote, RingId ring);
 
-    /** To {@link Device#GROUP}. It may get lost. */
+    /** Sends a message to {@link Device#GROUP}. The message may be lost. */
     void multicast(byte[] message);
 
-    /** Starts all command lines at once. */
+    /** Starts all heuristics commands in parallel. */
     void runHeuristics(Map<String, String> commands, Consumer<Heuristics> result);
 
-    /** Their result is not to come any more. */
+    /** Cancels the running heuristics, so that their result is not delivered. */
     void abandonHeuristics();
 
-    /** The device cannot go on; the log has the reason. */
+    /** Stops the device after a fatal error, whose reason has been logged. */
     void fail();
 }

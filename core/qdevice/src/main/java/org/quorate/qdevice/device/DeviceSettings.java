@@ -11,21 +11,21 @@ import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** What a device reads once, when it starts (spec 80 §4.1, §8.2). */
+/** The settings that the QDevice reads once, at startup (spec 80 §4.1, §8.2). */
 public final class DeviceSettings {
-    /** Of the keys that a device reads. */
+    /** The prefixes of the cmap keys that the QDevice reads. */
     public static final List<String> PREFIXES = List.of(
             "quorum.", "nodelist.", "totem.cl", "totem.config_version", "runtime.votequorum.this_node_id", "logging.");
 
     public final AdvancedSettings advanced;
     public final String cluster;
 
-    /** One or two. */
+    /** The qnetd servers, of which there are one or two. */
     public final List<ServerAddress> servers;
 
     public final TlsMode tls;
 
-    /** 4 or 6; 0 for either. */
+    /** The IP version: 4, 6, or 0 for either. */
     public final int ipVersion;
 
     public final long connectMillis;
@@ -35,14 +35,18 @@ public final class DeviceSettings {
     final boolean keepsActive;
     final boolean waitsForAll;
 
-    /** Whether a {@link Grant} has its bounds in time. The original's has none. */
+    /** Whether a {@link Grant} is limited by a lease and a handover delay. corosync-qdevice has neither. */
     final boolean handsOver;
 
     final long timeoutMillis;
     final long syncTimeoutMillis;
     final long heartbeatMillis;
 
-    /** @param values of the engine's map, below {@link #PREFIXES} */
+    /**
+     * Reads the settings.
+     *
+     * @param values corosync's cmap values under {@link #PREFIXES}
+     */
     public DeviceSettings(Map<String, String> values, AdvancedSettings advanced) throws UnusableSetting {
         MapValues map = new MapValues(values);
         this.advanced = advanced;
@@ -85,7 +89,7 @@ public final class DeviceSettings {
         }
         ServerAddress second = server(map, DeviceKeys.SECOND_HOST, DeviceKeys.SECOND_PORT);
         if (second.equals(first)) {
-            throw new UnusableSetting(DeviceKeys.SECOND_HOST.path() + " must be another server than host");
+            throw new UnusableSetting(DeviceKeys.SECOND_HOST.path() + " must not be the same server as host");
         }
         return List.of(first, second);
     }
@@ -106,7 +110,7 @@ public final class DeviceSettings {
     private static Algorithm algorithm(String name, AdvancedSettings advanced) throws UnusableSetting {
         if (name.equals("test") && !advanced.isOn("net_test_algorithm_enabled")) {
             throw new UnusableSetting(
-                    "Test algorithm is not enabled. It makes every partition quorate; '-S net_test_algorithm_enabled=on' allows that");
+                    "Test algorithm is not enabled. It makes every partition quorate; enable it with '-S net_test_algorithm_enabled=on'");
         }
         return switch (name) {
             case "test" -> Algorithm.TEST;
@@ -129,12 +133,18 @@ public final class DeviceSettings {
         return timeoutMillis / 2;
     }
 
-    /** From a request that was answered: as long as a server waits for the next. */
+    /**
+     * Returns the length of the lease, counted from an answered request. It equals the time for which qnetd waits for
+     * the next request.
+     */
     long leaseMillis() {
         return heartbeatMillis * 3 / 2;
     }
 
-    /** The longest that another node counts a vote that it has lost: its lease, then its engine's timeout, and a tenth for wrong clocks. */
+    /**
+     * Returns the longest time for which another node can still count a vote that it has lost: its lease, plus
+     * corosync's device timeout, plus 10% for clock drift.
+     */
     public long handoverMillis() {
         return handsOver ? (leaseMillis() + timeoutMillis) * 11 / 10 : 0;
     }

@@ -6,7 +6,10 @@ import org.quorate.qdevice.StatusLines;
 import org.quorate.qdevice.device.HeuristicsRuns.Cause;
 import org.quorate.qdevice.wire.NodeInfo;
 
-/** What corosync-qdevice-tool prints (spec 80 §10.2). Further lines come only with a second server, or during a handover. */
+/**
+ * Formats the status that corosync-qdevice-tool prints (spec 80 §10.2). Additional lines appear only with a second
+ * qnetd or during a handover.
+ */
 public final class DeviceStatus {
     private static final List<String> STATES = List.of("not set", "member", "dead", "leaving");
 
@@ -22,7 +25,11 @@ public final class DeviceStatus {
         lines = new StatusLines(verbose);
     }
 
-    /** @param date of a time of the device's clock */
+    /**
+     * Returns the status text.
+     *
+     * @param date formats a time of the device's clock
+     */
     public static String of(Device device, boolean verbose, LongFunction<String> date) {
         DeviceStatus status = new DeviceStatus(device, verbose, date);
         status.describeNode(device.partition);

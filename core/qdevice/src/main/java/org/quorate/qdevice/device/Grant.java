@@ -7,19 +7,21 @@ import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.Vote;
 
 /**
- * One server's vote for this node, and when it may be cast. A server gives the vote to one partition at a time, but cannot take it from a node that
- * it does not reach. Two rules close that gap (docs/operating/differences.md 30):
+ * Tracks one qnetd's vote for this node, and decides when it may be cast. qnetd gives the vote to one partition at a
+ * time, but cannot revoke it from a node that it cannot reach. Two rules close that gap (docs/operating/differences.md
+ * 30):
  *
  * <ul>
- *   <li>the <em>lease</em>: a vote runs out unless the server goes on answering;
- *   <li>the <em>handover</em>: it counts only when the server has stood by it for as long as another's can last.
+ *   <li>the <em>lease</em>: a vote expires unless qnetd keeps answering;
+ *   <li>the <em>handover</em>: a vote counts only after qnetd has upheld it for as long as another node's vote can
+ *       last.
  * </ul>
  */
 final class Grant {
-    /** The weakest first. */
+    /** The states of the vote, from weakest to strongest. */
     enum Stance {
         WITHHELD,
-        /** Not yet, but nothing speaks against it. */
+        /** The vote is not cast yet, but it has not been refused or lost either. */
         PENDING,
         CAST
     }
@@ -30,13 +32,16 @@ final class Grant {
     private final Partition partition;
     private final Timers timers;
 
-    /** The end of the handover. It begins with an ACK, and anew after each NACK or lost connection, but not with a new ring. */
+    /**
+     * The end of the handover. The handover starts with an ACK, and starts again after each NACK or lost connection,
+     * but not with a new ring.
+     */
     private long countsFromNanos = NEVER;
 
     private long leaseEndNanos;
     private RingId grantedRing = RingId.NONE;
 
-    /** In which the vote is cast without the server. */
+    /** The ring in which the vote is still cast without a connection to qnetd. */
     private RingId keptRing = RingId.NONE;
 
     Grant(DeviceSettings settings, Partition partition, Timers timers) {
@@ -47,7 +52,7 @@ final class Grant {
 
     void onVote(Vote vote, RingId ring) {
         if (vote == Vote.NACK) {
-            // also for a former ring: the vote may have gone to others
+            // This also applies to a NACK for an earlier ring, because the vote may have gone to other nodes.
             countsFromNanos = NEVER;
             keptRing = RingId.NONE;
         } else if (vote == Vote.ACK) {
@@ -57,7 +62,10 @@ final class Grant {
         }
     }
 
-    /** The lease counts from the request, for nobody knows how long the answer was on its way. */
+    /**
+     * Renews the lease. It counts from the time of the request, because it is unknown how long the answer was in
+     * transit.
+     */
     void onAnswered(long askedNanos) {
         leaseEndNanos = askedNanos + DeviceSettings.nanos(settings.leaseMillis());
     }
@@ -72,7 +80,10 @@ final class Grant {
         countsFromNanos = NEVER;
     }
 
-    /** What an operator asks for by lms with wait_for_all (spec 80 §6.4). */
+    /**
+     * Returns whether the vote survives the loss of qnetd, which an operator requests with lms and wait_for_all (spec
+     * 80 §6.4).
+     */
     boolean outlastsServer() {
         return settings.algorithm == Algorithm.LMS && settings.waitsForAll && partition.isQuorate;
     }
@@ -95,14 +106,14 @@ final class Grant {
                 : Stance.PENDING;
     }
 
-    /** For how long only the handover keeps the vote from being cast; 0 if it does not. */
+    /** Returns the remaining milliseconds if only the handover prevents the vote from being cast, and 0 otherwise. */
     long handoverLeftMillis() {
         return stance() == Stance.PENDING && grantedRing.equals(partition.ring)
                 ? Math.ceilDiv(countsFromNanos - timers.nowNanos(), 1_000_000)
                 : 0;
     }
 
-    /** When time alone can change the stance. */
+    /** Returns the future times at which the state of the vote can change without an event. */
     LongStream turningPoints() {
         return LongStream.of(countsFromNanos, leaseEndNanos).filter(at -> at > timers.nowNanos());
     }

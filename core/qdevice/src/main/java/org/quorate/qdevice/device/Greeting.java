@@ -8,7 +8,7 @@ import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.ReplyError;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** Whether a device can work with what a server offers (spec 80 §3.2, §3.4). */
+/** Checks whether the QDevice is compatible with the capabilities that qnetd announces (spec 80 §3.2, §3.4). */
 final class Greeting {
     private Greeting() {}
 

@@ -9,10 +9,10 @@ import org.quorate.qdevice.LineLog;
 import org.quorate.qdevice.UnusableSetting;
 
 /**
- * The section {@code quorum.device.heuristics} (spec 80 §7.1).
+ * The settings of the section {@code quorum.device.heuristics} (spec 80 §7.1).
  *
- * @param commands by their names; none if heuristics are off
- * @param isRegular whether they run at intervals, too
+ * @param commands the command lines by name; empty if heuristics are off
+ * @param isRegular whether the commands also run periodically
  */
 record HeuristicsPlan(
         SortedMap<String, String> commands,

@@ -9,7 +9,7 @@ import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 import org.quorate.qdevice.wire.Heuristics;
 
-/** When heuristics run, and what they came to (spec 80 §7.2). A new run takes the place of one that is under way. */
+/** Schedules the heuristics and records their results (spec 80 §7.2). A new run replaces one that is in progress. */
 final class HeuristicsRuns {
     enum Cause {
         REGULAR,
@@ -68,7 +68,7 @@ final class HeuristicsRuns {
         onResult.run();
     }
 
-    /** Whether lists for a server have to wait for the result. */
+    /** Returns whether the node lists for qnetd have to wait for the result. */
     boolean isAwaited() {
         return waiting.contains(Cause.MEMBERSHIP) || waiting.contains(Cause.CONNECT);
     }

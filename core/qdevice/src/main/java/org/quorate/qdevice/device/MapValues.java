@@ -6,7 +6,7 @@ import org.quorate.config.key.Key;
 import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.UnusableSetting;
 
-/** The engine's configuration map, each value as text. */
+/** Reads values from corosync's cmap, each of which is given as text. */
 record MapValues(Map<String, String> values) {
     String text(String key, String absent) {
         return values.getOrDefault(key, absent);
@@ -34,7 +34,7 @@ record MapValues(Map<String, String> values) {
         return number(key.path(), Long.parseLong(key.defaultText()), limits.minimum(), limits.maximum());
     }
 
-    /** Returns the value of the key if the key accepts it, and otherwise throws the complaint. */
+    /** Returns the value of the key if it is valid, and otherwise throws with {@code complaint} as the message. */
     String accepted(Key key, String complaint) throws UnusableSetting {
         if (!key.accepts(text(key))) {
             throw new UnusableSetting(complaint);
@@ -42,7 +42,7 @@ record MapValues(Map<String, String> values) {
         return text(key);
     }
 
-    /** The range is for a value that is given. */
+    /** Reads a number. The range applies only to a value that is set, not to the default. */
     long number(String key, long absent, long least, long most) throws UnusableSetting {
         String text = values.get(key);
         return text == null
@@ -55,7 +55,7 @@ record MapValues(Map<String, String> values) {
                                 + ',' + most + '>');
     }
 
-    /** Of 32 bits without a sign. */
+    /** Reads an unsigned 32-bit number. */
     int unsigned(String key, int absent) throws UnusableSetting {
         return (int) number(key, absent, 0, 0xffff_ffffL);
     }

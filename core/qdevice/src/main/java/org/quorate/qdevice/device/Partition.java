@@ -6,7 +6,7 @@ import org.quorate.base.RingId;
 import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.NodeInfo;
 
-/** What the engine has told a device last. */
+/** The membership and quorum state that corosync last reported to the QDevice. */
 final class Partition {
     ConfiguredNodes configured;
     RingId ring = RingId.NONE;
@@ -14,17 +14,17 @@ final class Partition {
     boolean isQuorate;
     int expectedVotes;
 
-    /** The states of all nodes, and as id 0 that of the device. */
+    /** The states of all nodes, and that of the device under ID 0. */
     List<NodeInfo> states = List.of();
 
-    /** How often the engine has told of quorum. */
+    /** The number of quorum notifications from corosync. */
     long quorumNotices;
 
     Partition(ConfiguredNodes configured) {
         this.configured = configured;
     }
 
-    /** As a server is told them. */
+    /** Returns the members in the form in which they are sent to qnetd. */
     List<NodeInfo> membership() {
         return members.stream().map(NodeInfo::of).toList();
     }
@@ -33,7 +33,7 @@ final class Partition {
         return NodeInfo.ids(configured.nodes());
     }
 
-    /** Whether there can be another partition to which this algorithm gives the vote. */
+    /** Returns whether there can be another partition to which this algorithm gives the vote. */
     boolean isContested(Algorithm algorithm) {
         Set<Integer> absent = everybody();
         members.forEach(absent::remove);

@@ -12,7 +12,9 @@ import org.quorate.qdevice.wire.NodeInfo;
 import org.quorate.qdevice.wire.Option;
 import org.quorate.qdevice.wire.Options;
 
-/** What a server has been told on one connection, and the messages that bring it up to date (spec 80 §3.1). */
+/**
+ * Tracks what has been sent to qnetd on one connection, and sends the messages that bring it up to date (spec 80 §3.1).
+ */
 final class Reporting {
     private final Partition partition;
     private final Connection connection;
@@ -38,7 +40,7 @@ final class Reporting {
             connection.send(list.withNodes(nodes).as(MessageKind.NODE_LIST));
             configured = Set.copyOf(nodes);
         }
-        // only a list can say that heuristics were switched off
+        // Only a membership list can report that heuristics were switched off.
         if (!ring.equals(partition.ring)
                 || !membership.equals(partition.membership())
                 || (latest != heuristics && latest == Heuristics.UNDEFINED)) {

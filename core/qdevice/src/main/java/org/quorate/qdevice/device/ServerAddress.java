@@ -1,6 +1,10 @@
 package org.quorate.qdevice.device;
 
-/** @param host a name or an address */
+/**
+ * The address of a qnetd.
+ *
+ * @param host a host name or an IP address
+ */
 public record ServerAddress(String host, int port) {
     @Override
     public String toString() {

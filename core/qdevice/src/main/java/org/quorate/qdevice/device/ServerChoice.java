@@ -12,18 +12,20 @@ import org.quorate.base.log.Level;
 import org.quorate.base.time.Timer;
 
 /**
- * Which of two servers decides a split. They know nothing of each other, so each could give the vote to another half. Any two nodes must therefore
- * depend on a common server, at all times.
+ * Selects which of two qnetd servers decides a split. The servers know nothing of each other, so each could give the
+ * vote to a different partition. Any two nodes must therefore depend on a common server at all times.
  *
- * <p>A node needs both until it knows better. When it hears a call it needs both again, and answers which servers it reaches. With the answers of
- * <em>all</em> nodes to its latest call it takes the first server that all reach. Two nodes that need one server each have both answered the other's
- * latest call; as all hear calls in one order, that is the same call, with the same answers. Nothing has to be stored.
+ * <p>A node initially needs the votes of both. When it receives a query, it needs both again, and answers with the
+ * servers that it can reach. Once it has the answers of <em>all</em> nodes to the latest query, it selects the first
+ * server that all can reach. Two nodes that need one server each have both answered the other's latest query. Because
+ * all nodes receive queries in the same order, that is the same query, with the same answers. Nothing has to be
+ * persisted.
  *
  * <pre>
  * offset  bytes
- *      0      8  the call's number, random
+ *      0      8  random number of the query
  *      8      4  hash of the two addresses
- *     12      1  in an answer: bit 0 for the first server, bit 1 for the second; -1 in a call
+ *     12      1  in an answer: bit 0 for the first server, bit 1 for the second; -1 in a query
  * </pre>
  */
 final class ServerChoice {
@@ -46,7 +48,7 @@ final class ServerChoice {
         review = device.timers.create("choice of a server", this::review);
     }
 
-    /** Those whose votes a contested partition needs, all of them. */
+    /** Returns the servers whose votes a contested partition needs. It needs all of them. */
     List<ServerLink> needed() {
         return chosen == null ? device.links : List.of(chosen);
     }
@@ -56,7 +58,10 @@ final class ServerChoice {
         review.start(0);
     }
 
-    /** The configuration names other servers now. A device that starts with it is bound by no choice. */
+    /**
+     * Abandons the selection because the configured servers have changed. A device that starts with the new
+     * configuration is not bound by it.
+     */
     void retire() {
         isRetired = true;
         chosen = null;
@@ -78,7 +83,7 @@ final class ServerChoice {
         boolean isSettled = chosen != null
                 && ((chosen.state == ServerLink.State.CONNECTED && reachedByAll() != 0)
                         || answers.getOrDefault(device.settings.nodeId, CALL) == reached());
-        // a call that not all can answer would leave the others in need of both
+        // A query that some node cannot answer would leave the other nodes needing both servers.
         if (!isSettled && !isRetired && listening.containsAll(device.partition.everybody())) {
             send(device.random.nextLong(), CALL);
         }
@@ -108,7 +113,7 @@ final class ServerChoice {
             answers.put(sender, content);
             if (answers.keySet().containsAll(device.partition.everybody())) {
                 chosen = device.links.get(reachedByAll() == 0b10 ? 1 : 0);
-                device.host.log(Level.NOTICE, "All nodes agree that qnetd " + chosen.address + " decides");
+                device.host.log(Level.NOTICE, "All nodes agree that qnetd " + chosen.address + " decides splits");
                 device.vote();
             }
         }

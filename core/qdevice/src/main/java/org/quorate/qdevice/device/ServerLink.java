@@ -16,10 +16,10 @@ import org.quorate.qdevice.wire.Option;
 import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.Vote;
 
-/** A device's connection to one server, made anew whenever it is lost (spec 80 §3.4, §4). */
+/** The QDevice's connection to one qnetd, which reconnects whenever it is lost (spec 80 §3.4, §4). */
 final class ServerLink implements Connection.Receiver {
     enum State {
-        /** Until the next try. */
+        /** The link is disconnected until the next attempt. */
         FAILED,
         AWAITING_PREINIT_REPLY,
         AWAITING_INIT_REPLY,
@@ -30,7 +30,7 @@ final class ServerLink implements Connection.Receiver {
     final Grant grant;
     State state = State.FAILED;
 
-    // of the present connection
+    // These fields describe the current connection.
     boolean hasTls;
     boolean knowsKeepActive;
     long connectedNanos;
@@ -40,14 +40,17 @@ final class ServerLink implements Connection.Receiver {
     private int echoes;
     private boolean awaitsEcho;
 
-    /** Of the last Init or Echo request. */
+    /** The time of the last Init or Echo request. */
     private long askedNanos;
 
     private final Device device;
     private final DeviceSettings settings;
     private final int index;
 
-    /** For the next try, the end of the greeting or the next echo, by the state. */
+    /**
+     * The timer for the next connection attempt, the handshake timeout or the next Echo request, depending on the
+     * state.
+     */
     private final Timer timer;
 
     private int sequence = 1;
@@ -95,8 +98,8 @@ final class ServerLink implements Connection.Receiver {
         awaitsEcho = true;
         askedNanos = device.timers.nowNanos();
         connection().send(Options.numbered(++echoes).as(MessageKind.ECHO_REQUEST));
-        // a server of 2nodelms does not correct a NACK that it gave while the two were finding each other (spec 80
-        // §6.5)
+        // With 2nodelms, qnetd does not correct a NACK that it sent while the two nodes were still merging (spec 80
+        // §6.5).
         if (reporting != null
                 && settings.algorithm == Algorithm.TWO_NODE_LMS
                 && !device.isContested()
@@ -126,7 +129,8 @@ final class ServerLink implements Connection.Receiver {
         try {
             MessageKind kind = Coded.find(MessageKind.class, Framing.kind(message))
                     .orElseThrow(() -> new Breach(
-                            "Received unsupported message " + Framing.kind(message) + ". Is that a qnetd?", true));
+                            "Received unsupported message " + Framing.kind(message) + ". The server may not be a qnetd",
+                            true));
             Options reply = Options.of(message);
             String defect = reply.defect();
             if (defect != null) {
@@ -150,7 +154,7 @@ final class ServerLink implements Connection.Receiver {
             case PREINIT_REPLY -> state == State.AWAITING_PREINIT_REPLY && number == sequence;
             case INIT_REPLY -> state == State.AWAITING_INIT_REPLY && number == sequence;
             case ECHO_REPLY -> awaitsEcho && number == echoes;
-            // a decision for others can come before this node has sent its lists
+            // A decision that other nodes caused can arrive before this node has sent its lists.
             case SET_OPTION_REPLY, NODE_LIST_REPLY, VOTE_INFO, HEURISTICS_CHANGE_REPLY -> state == State.CONNECTED;
             default -> false;
         };
@@ -160,7 +164,7 @@ final class ServerLink implements Connection.Receiver {
             case INIT_REPLY -> onInitReply(reply);
             case ECHO_REPLY -> onEchoReply();
             case SET_OPTION_REPLY -> {
-                // it repeats the request
+                // The reply only repeats the request.
             }
             default -> onVote(kind, reply);
         }
@@ -210,7 +214,7 @@ final class ServerLink implements Connection.Receiver {
         Vote vote = reply.constant(Option.VOTE, Vote.class);
         device.host.log(Level.DEBUG, kind + " of " + address + " for ring " + reply.ring() + ": " + vote);
         grant.onVote(vote, reply.ring());
-        // first, for the server takes the confirmation as leave to give the vote to others
+        // This must come first, because qnetd takes the confirmation as permission to give the vote to other nodes.
         device.vote();
         if (kind == MessageKind.VOTE_INFO) {
             connection().send(reply.reply().as(MessageKind.VOTE_INFO_REPLY));
@@ -220,7 +224,7 @@ final class ServerLink implements Connection.Receiver {
     @Override
     public void onClosed(String failure) {
         disconnect((state == State.CONNECTED ? "Lost the connection to qnetd host. " : "Can't connect to qnetd host. ")
-                + (failure.isEmpty() ? "It has closed the connection" : failure));
+                + (failure.isEmpty() ? "The server closed the connection" : failure));
     }
 
     private void disconnect(String complaint) {
@@ -235,7 +239,7 @@ final class ServerLink implements Connection.Receiver {
         echoes = 0;
         awaitsEcho = false;
         echoedNanos = OptionalLong.empty();
-        // at random, or all clients of a server that is back would come at once
+        // The delay is random, because otherwise all clients of a restarted qnetd would connect at once.
         timer.start(nanos(settings.pollMillis()) / 1000 * (100 + device.random.nextInt(800)));
     }
 }

@@ -1,4 +1,4 @@
-/** The device on each node, which asks the server and casts the vote (spec 80 §3.4, §8). */
+/** Implements the QDevice on each node, which queries qnetd and casts the vote (spec 80 §3.4, §8). */
 @NullMarked
 package org.quorate.qdevice.device;
 

@@ -7,11 +7,12 @@ import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.Vote;
 
 /**
- * Decides for one cluster (spec 80 §6.1). As it stands here it is the algorithm {@code test}, which gives everybody the vote; the others override it.
- * When it is asked, the client has its new report already.
+ * Decides which nodes of one cluster get the vote (spec 80 §6.1). This base class is the algorithm {@code test}, which
+ * gives the vote to every node; the other algorithms override it. When it is asked for a decision, the client's new
+ * report has already been stored.
  */
 class Arbiter {
-    /** What makes a client ask. */
+    /** The kind of request that calls for a decision. */
     enum Occasion {
         CONFIGURATION,
         MEMBERSHIP,
@@ -23,7 +24,7 @@ class Arbiter {
     final Algorithm algorithm;
     final TieBreaker tieBreaker;
 
-    /** By node id. */
+    /** The cluster's clients, by node ID. */
     final SortedMap<Integer, Client> clients = new TreeMap<>(Integer::compareUnsigned);
 
     Arbiter(Algorithm algorithm, TieBreaker tieBreaker) {
@@ -31,17 +32,17 @@ class Arbiter {
         this.tieBreaker = tieBreaker;
     }
 
-    /** Before a report is kept. */
+    /** Validates a report before it is stored. */
     void check(Client client, Occasion occasion, Report report) throws Rejection {}
 
     Vote answer(Client client, Occasion occasion, Report before) {
         return occasion == Occasion.MEMBERSHIP || occasion == Occasion.QUESTION ? Vote.ACK : Vote.NO_CHANGE;
     }
 
-    /** The client has acted on the last vote that it was told. */
+    /** Signals that the client has acted on the last vote that it was sent. */
     void onConfirmed(Client client) {}
 
-    /** It is not among the clients any more. */
+    /** Signals that the client has been removed from {@link #clients}. */
     void onGone(Client client) {}
 
     final boolean keepsActive() {

@@ -11,7 +11,7 @@ import org.quorate.qdevice.wire.Option;
 import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.Vote;
 
-/** A node that the server has admitted to its cluster. */
+/** A node that qnetd has admitted to its cluster. */
 final class Client {
     final int nodeId;
     final String address;
@@ -21,14 +21,14 @@ final class Client {
     long heartbeatMillis;
     boolean keepsActive;
 
-    /** The last vote it was sent, and the last ACK or NACK. */
+    /** The last vote that was sent to the client and, below, the last ACK or NACK. */
     @Nullable
     Vote lastVote;
 
     @Nullable
     Vote lastDecision;
 
-    // only shown
+    // These fields are only displayed.
     String tls = "No";
     OptionalLong configVersion = OptionalLong.empty();
     Heuristics membershipHeuristics = Heuristics.UNDEFINED;
@@ -45,7 +45,7 @@ final class Client {
         report = new Report(List.of(), init.ring(), List.of(), Heuristics.UNDEFINED);
     }
 
-    /** Sends a vote that is no answer to a request. */
+    /** Sends an unsolicited vote. */
     void tell(Vote vote) {
         noteSent(vote);
         connection.send(Options.numbered(++voteInfos)
@@ -66,7 +66,7 @@ final class Client {
         }
     }
 
-    /** Whether it may be casting the vote: an ACK is good for one ring. */
+    /** Returns whether the client may be casting the vote. An ACK is valid for one ring. */
     boolean holdsVote() {
         return lastDecision == Vote.ACK && decidedRing.equals(report.ring());
     }

@@ -14,9 +14,12 @@ import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.ReplyError;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** The server's end of one connection, up to the client's admission (spec 80 §3.2, §3.3). Then {@link Hearing} answers. */
+/**
+ * Handles qnetd's end of one connection until the client is admitted (spec 80 §3.2, §3.3). After that, {@link Hearing}
+ * answers the requests.
+ */
 final class Conversation implements Connection.Receiver {
-    /** Of one connection, so that nobody fills the log. */
+    /** The maximum number of errors logged per connection, so that no client can flood the log. */
     private static final int MAX_COMPLAINTS = 10;
 
     private final Server server;
@@ -76,7 +79,7 @@ final class Conversation implements Connection.Receiver {
             connection.send(
                     request.reply().with(Option.ERROR, complain(rejection)).as(MessageKind.SERVER_ERROR));
         }
-        // who is not admitted cannot keep its place by talking
+        // A client that has not been admitted cannot keep its connection alive by sending messages.
         if (hearing != null) {
             awaitSignOfLife();
         }
@@ -164,7 +167,7 @@ final class Conversation implements Connection.Receiver {
                 .as(MessageKind.INIT_REPLY));
     }
 
-    /** Spec 80 §3.3.1, the error that counts first. */
+    /** Admits the client. The checks are ordered by the precedence of their errors (spec 80 §3.3.1). */
     private void admit(Options request) throws Rejection {
         Algorithm algorithm = Coded.find(Algorithm.class, request.number(Option.ALGORITHM))
                 .orElseThrow(() -> new Rejection(
@@ -202,7 +205,7 @@ final class Conversation implements Connection.Receiver {
         server.log.log(
                 failure.isEmpty() ? Level.DEBUG : Level.ERROR,
                 failure.isEmpty()
-                        ? "Client " + address + " has gone"
+                        ? "Client " + address + " disconnected"
                         : "Unhandled error when reading from client. Disconnecting client " + address + ": " + failure);
         silence.cancel();
         server.connections--;

@@ -15,7 +15,10 @@ import org.quorate.qdevice.wire.ReplyError;
 import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.Vote;
 
-/** The algorithm {@code ffsplit}: the vote is for a majority of the nodes, or for the better half (spec 80 §6.3). */
+/**
+ * Implements the algorithm {@code ffsplit}, which gives the vote to a majority of the nodes, or to the better of two
+ * equal partitions (spec 80 §6.3).
+ */
 final class FiftyFiftySplit extends Arbiter {
     /** A partition as one of its nodes sees it. */
     private record Candidate(
@@ -34,7 +37,9 @@ final class FiftyFiftySplit extends Arbiter {
 
     private record View(RingId ring, Set<Integer> members) {}
 
-    /** Who has been told NACK and has not confirmed it. Until all have, nobody gets ACK. */
+    /**
+     * The clients that have been sent a NACK and have not confirmed it. No client gets an ACK until all have confirmed.
+     */
     private final Set<Client> yielding = new HashSet<>();
 
     private Set<Integer> winners = Set.of();
@@ -48,7 +53,7 @@ final class FiftyFiftySplit extends Arbiter {
         Rejection.unless(
                 occasion != Occasion.QUESTION,
                 ReplyError.UNSUPPORTED_BY_ALGORITHM,
-                "ffsplit: Votes cannot be asked for");
+                "ffsplit: This algorithm does not support ask for vote messages");
         Rejection.unless(
                 occasion != Occasion.CONFIGURATION || report.everybody().contains(client.nodeId),
                 ReplyError.INVALID_CONFIG_LIST,
@@ -82,9 +87,12 @@ final class FiftyFiftySplit extends Arbiter {
         }
     }
 
-    /** As with the original, the others of its partition still count the client that is the cause as it was before. */
+    /**
+     * Decides again. As in corosync-qnetd, the other clients of its partition still count the triggering client with
+     * its previous heuristics.
+     */
     private Vote decide(Client cause, Heuristics before) {
-        // an earlier decision was about other rings, and must not be completed
+        // An earlier decision was about other rings and must not be completed.
         yielding.clear();
         if (!isStable()) {
             return Vote.WAIT_FOR_REPLY;

@@ -74,7 +74,7 @@ record Hearing(Client client, Arbiter arbiter, ServerSettings settings) {
         Rejection.unless(
                 nodes.size() <= Server.MAX_NODES,
                 ReplyError.MESSAGE_TOO_LONG,
-                "A list can have " + Server.MAX_NODES + " nodes");
+                "A node list can have at most " + Server.MAX_NODES + " nodes");
         Report old = client.report;
         Vote vote = switch (request.constant(Option.LIST_KIND, ListKind.class)) {
             case INITIAL_CONFIG, CHANGED_CONFIG -> {

@@ -14,11 +14,14 @@ import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.Vote;
 
-/** The algorithm {@code lms}: the vote is for the best partition that reaches the server, however small (spec 80 §6.4). */
+/**
+ * Implements the algorithm {@code lms}, which gives the vote to the best partition that can reach qnetd, however small
+ * it is (spec 80 §6.4).
+ */
 final class LastManStanding extends OneByOneArbiter {
     private final Timers timers;
 
-    /** For clients that were told to wait. */
+    /** The retry timers of the clients that were told to wait. */
     private final Map<Client, Timer> retries = new HashMap<>();
 
     LastManStanding(TieBreaker tieBreaker, Timers timers) {

@@ -11,14 +11,15 @@ import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.Vote;
 
 /**
- * An algorithm that answers each client by itself and takes no vote back. With the original two partitions can thus have the vote. Here the one
- * that has it keeps it (docs/operating/differences.md 31).
+ * The base of the algorithms that answer each client individually and never revoke a vote. With corosync-qnetd, two
+ * partitions can therefore have the vote. Here the partition that has the vote keeps it (docs/operating/differences.md
+ * 31).
  */
 abstract class OneByOneArbiter extends Arbiter {
-    /** What the rules gave each client last. One that is missing is a newcomer. */
+    /** The last result for each client. A client without an entry is new. */
     final Map<Client, Vote> results = new HashMap<>();
 
-    /** Who has heard ACK last, though a partition without it has got the vote since. */
+    /** The clients whose last vote was an ACK, although a partition without them has received the vote since. */
     private final Set<Client> overruled = new HashSet<>();
 
     OneByOneArbiter(Algorithm algorithm, TieBreaker tieBreaker) {
@@ -29,7 +30,11 @@ abstract class OneByOneArbiter extends Arbiter {
         return clients.values().stream().filter(other -> !other.report.ring().equals(client.report.ring()));
     }
 
-    /** @param wins by the algorithm's own rules */
+    /**
+     * Returns the vote for a client.
+     *
+     * @param wins whether the client wins by the algorithm's own rules
+     */
     final Vote conclude(Client client, boolean wins) {
         if (!results.containsKey(client) && inOtherRings(client).anyMatch(other -> results.get(other) == Vote.ACK)) {
             return Vote.NACK;
@@ -48,7 +53,7 @@ abstract class OneByOneArbiter extends Arbiter {
                 .anyMatch(hasComeOver.or(isLeftBehind).negate());
         Vote vote = Vote.of(wins && !isTaken);
         if (overruled.remove(client) && vote == Vote.ACK) {
-            // so it knows that the vote was elsewhere, and lets it run out there
+            // The NACK tells the client that the vote was elsewhere, so that it waits for the vote to expire there.
             client.tell(Vote.NACK);
         }
         if (vote == Vote.ACK) {

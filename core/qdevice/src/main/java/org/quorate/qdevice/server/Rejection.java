@@ -2,7 +2,7 @@ package org.quorate.qdevice.server;
 
 import org.quorate.qdevice.wire.ReplyError;
 
-/** A request that is answered with an error. The message is for the log. */
+/** Thrown for a request that is answered with an error. The message is meant for the log. */
 final class Rejection extends Exception {
     final ReplyError error;
 

@@ -6,7 +6,7 @@ import org.quorate.base.RingId;
 import org.quorate.qdevice.wire.Heuristics;
 import org.quorate.qdevice.wire.NodeInfo;
 
-/** What a node has told of itself. A list is empty until it has come. */
+/** The state that a node has reported to qnetd. Each list is empty until it has been received. */
 record Report(
         List<NodeInfo> configured,
         RingId ring,

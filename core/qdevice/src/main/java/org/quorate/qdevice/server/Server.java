@@ -13,22 +13,25 @@ import org.quorate.qdevice.wire.Algorithm;
 import org.quorate.qdevice.wire.ReplyError;
 import org.quorate.qdevice.wire.TieBreaker;
 
-/** What corosync-qnetd is, as a deterministic object of one thread. It keeps nothing of a cluster whose last client has gone. */
+/**
+ * Implements corosync-qnetd as a deterministic, single-threaded object. It keeps no state for a cluster whose last
+ * client has disconnected.
+ */
 public final class Server {
-    /** Of one cluster: as many as a ring can have. */
+    /** The maximum number of nodes in one cluster, which is the most that a ring can have. */
     static final int MAX_NODES = 384;
 
-    /** Unless the operator gives another limit. The launcher's heap holds so many at their worst. */
+    /** The default limit on clients. The heap that the launcher configures holds that many in the worst case. */
     private static final int MAX_CLIENTS = 10_000;
 
     final ServerSettings settings;
     final Timers timers;
     final LineLog log;
 
-    /** By name, the oldest first. */
+    /** The clusters by name, oldest first. */
     final Map<String, Arbiter> clusters = new LinkedHashMap<>();
 
-    /** Connections that are of no cluster yet, the oldest first. */
+    /** The connections that do not belong to a cluster yet, oldest first. */
     final SequencedSet<Conversation> strangers = new LinkedHashSet<>();
 
     int connections;
@@ -39,25 +42,34 @@ public final class Server {
         this.log = log;
     }
 
-    /** @param address of the other end, as the tools show it */
+    /**
+     * Accepts a connection.
+     *
+     * @param address the peer's address, as the tools display it
+     */
     public Connection.Receiver accept(Connection connection, String address) {
         connections++;
         strangers.add(new Conversation(this, connection, address));
         return strangers.getLast();
     }
 
-    /** Whether one more connection may come. If need be the oldest of no cluster goes, so that idle ones cannot keep nodes out. */
+    /**
+     * Returns whether another connection may be accepted. If necessary, it closes the oldest connection that belongs to
+     * no cluster, so that idle connections cannot lock nodes out.
+     */
     public boolean makeRoom() {
         int limit = settings.maxClients() == 0 ? MAX_CLIENTS : settings.maxClients();
         if (connections >= limit && !strangers.isEmpty()) {
             strangers
                     .getFirst()
-                    .drop(Level.WARNING, "Maximum clients reached. Disconnecting one that has joined no cluster");
+                    .drop(
+                            Level.WARNING,
+                            "Maximum clients reached. Disconnecting the oldest client that has not joined a cluster");
         }
         return connections < limit;
     }
 
-    /** Spec 80 §3.3.1 steps 8 and 9. */
+    /** Adds a client to its cluster (spec 80 §3.3.1, steps 8 and 9). */
     Arbiter admit(String cluster, Client client, Algorithm algorithm, TieBreaker tieBreaker) throws Rejection {
         Arbiter arbiter = clusters.computeIfAbsent(cluster, _ -> switch (algorithm) {
             case TEST -> new Arbiter(algorithm, tieBreaker);
@@ -78,7 +90,9 @@ public final class Server {
                 ReplyError.DUPLICATE_NODE_ID,
                 "Received init message contains node id which is duplicate of other node in cluster");
         Rejection.unless(
-                arbiter.clients.size() < MAX_NODES, ReplyError.INTERNAL, "A cluster can have " + MAX_NODES + " nodes");
+                arbiter.clients.size() < MAX_NODES,
+                ReplyError.INTERNAL,
+                "A cluster can have at most " + MAX_NODES + " nodes");
         arbiter.clients.put(client.nodeId, client);
         if (algorithm == Algorithm.TEST) {
             log.log(

@@ -5,16 +5,16 @@ import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.wire.TlsMode;
 
 /**
- * The command line of a server (spec 80 §10.3).
+ * The command-line settings of qnetd (spec 80 §10.3).
  *
- * @param address to listen on; {@code *} for all
- * @param maxClients 0 if the operator has set no limit
+ * @param address the address to listen on, or {@code *} for all
+ * @param maxClients the limit on clients, or 0 if the operator has set none
  */
 public record ServerSettings(
         String address, int port, TlsMode tls, boolean requiresCertificate, int maxClients, AdvancedSettings advanced) {
     public static final int PORT = DeviceKeys.DEFAULT_PORT;
 
-    /** The defaults, but for TLS. */
+    /** Returns the default settings with the given TLS mode. */
     public static ServerSettings of(TlsMode tls) {
         return new ServerSettings("*", PORT, tls, true, 0, AdvancedSettings.ofServer());
     }
@@ -24,7 +24,7 @@ public record ServerSettings(
                 && millis <= advanced.number("heartbeat_interval_max");
     }
 
-    /** After which a silent client is given up (spec 80 §4.3). */
+    /** Returns the time after which an unresponsive client is disconnected (spec 80 §4.3). */
     long silenceMillis(long heartbeatMillis) {
         return (long) (heartbeatMillis * Double.parseDouble(advanced.text("dpd_interval_coefficient")));
     }

@@ -5,7 +5,7 @@ import org.quorate.qdevice.wire.Heuristics;
 import org.quorate.qdevice.wire.NodeInfo;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** What corosync-qnetd-tool prints (spec 80 §10.1). */
+/** Formats the status that corosync-qnetd-tool prints (spec 80 §10.1). */
 public final class ServerStatus {
     private ServerStatus() {}
 
@@ -25,7 +25,11 @@ public final class ServerStatus {
         return lines.toString();
     }
 
-    /** @param only a cluster's name; empty for all */
+    /**
+     * Lists the clusters and their clients.
+     *
+     * @param only the name of one cluster, or an empty string for all
+     */
     public static String list(Server server, boolean verbose, String only) {
         StatusLines lines = new StatusLines(verbose);
         server.clusters.forEach((name, arbiter) -> {

@@ -5,7 +5,7 @@ import org.quorate.qdevice.wire.ReplyError;
 import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.Vote;
 
-/** The algorithm {@code 2nodelms} (spec 80 §6.5). */
+/** Implements the algorithm {@code 2nodelms} (spec 80 §6.5). */
 final class TwoNodeLms extends OneByOneArbiter {
     TwoNodeLms(TieBreaker tieBreaker) {
         super(Algorithm.TWO_NODE_LMS, tieBreaker);

@@ -1,4 +1,4 @@
-/** The server, which decides (spec 80 §3.3, §6). */
+/** Implements qnetd, which decides which partition gets the vote (spec 80 §3.3, §6). */
 @NullMarked
 package org.quorate.qdevice.server;
 

@@ -1,6 +1,6 @@
 package org.quorate.qdevice.wire;
 
-/** By which a server decides (spec 80 §6). */
+/** The decision algorithms of qnetd (spec 80 §6). */
 public enum Algorithm implements Coded {
     TEST(0, "Test"),
     FFSPLIT(1, "Fifty-Fifty split"),
@@ -20,7 +20,7 @@ public enum Algorithm implements Coded {
         return code;
     }
 
-    /** As the tools print it. */
+    /** Returns the name that the tools print. */
     @Override
     public String toString() {
         return title;

@@ -3,11 +3,11 @@ package org.quorate.qdevice.wire;
 import java.util.EnumSet;
 import java.util.Optional;
 
-/** A constant with a number on the wire. */
+/** An enum constant that is encoded as a number on the wire. */
 public interface Coded {
     int code();
 
-    /** The one with this number. */
+    /** Returns the constant with this number, if there is one. */
     static <E extends Enum<E> & Coded> Optional<E> find(Class<E> type, long code) {
         for (E constant : EnumSet.allOf(type)) {
             if (constant.code() == code) {

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What parts the messages of a stream (spec 80 §2.1).
+ * Frames the messages on a stream (spec 80 §2.1).
  *
  * <pre>
  * offset  bytes
@@ -30,7 +30,7 @@ public final class Framing {
         return ByteBuffer.wrap(header).getChar();
     }
 
-    /** Of the whole message, as its header announces it. */
+    /** Returns the length of the whole message according to its header, in bytes. */
     public static long length(byte[] header) {
         return HEADER_BYTES + Integer.toUnsignedLong(ByteBuffer.wrap(header).getInt(Short.BYTES));
     }

@@ -1,6 +1,6 @@
 package org.quorate.qdevice.wire;
 
-/** What a node's own tests came to (spec 80 §7). */
+/** The result of a node's heuristics (spec 80 §7). */
 public enum Heuristics implements Coded {
     UNDEFINED(0, "Undefined"),
     PASS(1, "Pass"),
@@ -19,7 +19,7 @@ public enum Heuristics implements Coded {
         return code;
     }
 
-    /** What a connected node adds to the score of its partition. */
+    /** Returns what a connected node with this result adds to the score of its partition. */
     public int score() {
         return switch (this) {
             case FAIL -> 0;
@@ -28,7 +28,7 @@ public enum Heuristics implements Coded {
         };
     }
 
-    /** As the tools print it. */
+    /** Returns the name that the tools print. */
     @Override
     public String toString() {
         return title;

@@ -1,6 +1,6 @@
 package org.quorate.qdevice.wire;
 
-/** What a node list tells (spec 80 §2.2). */
+/** The type of a node list (spec 80 §2.2). */
 public enum ListKind implements Coded {
     INITIAL_CONFIG(0),
     CHANGED_CONFIG(1),

@@ -2,7 +2,7 @@ package org.quorate.qdevice.wire;
 
 import java.util.Locale;
 
-/** Spec 80 §2.2. */
+/** The message types of the qnetd protocol (spec 80 §2.2). */
 public enum MessageKind implements Coded {
     PREINIT(0, "Preinit"),
     PREINIT_REPLY(1, "Preinit reply"),
@@ -36,12 +36,12 @@ public enum MessageKind implements Coded {
         return code;
     }
 
-    /** As it stands in a line of the log. */
+    /** Returns the name that log lines use. */
     public String inLog() {
         return title.toLowerCase(Locale.ROOT);
     }
 
-    /** As the tools print it. */
+    /** Returns the name that the tools print. */
     @Override
     public String toString() {
         return title;

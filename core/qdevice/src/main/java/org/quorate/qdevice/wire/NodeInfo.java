@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 /**
  * An entry of a node list.
  *
- * @param dataCenter 0 for none
- * @param state 1 member, 2 dead, 3 leaving; 0 where the list tells none
+ * @param dataCenter the data center ID, or 0 for none
+ * @param state 1 for member, 2 for dead, 3 for leaving, or 0 if the list has no states
  */
 public record NodeInfo(int id, int dataCenter, int state) {
     public static NodeInfo of(int id) {
@@ -20,7 +20,7 @@ public record NodeInfo(int id, int dataCenter, int state) {
         return nodes.stream().map(NodeInfo::id).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** As the tools print a list. */
+    /** Formats a list as the tools print it. */
     public static String text(List<NodeInfo> nodes) {
         return nodes.stream()
                 .map(node -> Integer.toUnsignedString(node.id)

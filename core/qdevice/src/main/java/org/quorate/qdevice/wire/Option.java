@@ -1,6 +1,9 @@
 package org.quorate.qdevice.wire;
 
-/** What a message can have in it (spec 80 §2.3): number, bytes (0: any), and the range of the first byte. */
+/**
+ * The TLV options that a message can contain (spec 80 §2.3). Each has a number, a length in bytes (0 for any length),
+ * and a range for its first byte.
+ */
 public enum Option implements Coded {
     SEQUENCE(0, 4),
     CLUSTER_NAME(1, 0),

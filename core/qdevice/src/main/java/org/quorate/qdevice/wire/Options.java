@@ -11,8 +11,8 @@ import org.quorate.base.RingId;
 import org.quorate.base.wire.SurrogateEscape;
 
 /**
- * The body of a message, or of an entry in a node list (spec 80 §2.1). Options are written in the order in which they are added. Of one that is
- * repeated the last counts, and one that is missing reads as zeros.
+ * The TLV options in the body of a message, or in an entry of a node list (spec 80 §2.1). Options are written in the
+ * order in which they are added. If an option is repeated, the last one counts, and a missing option reads as zeros.
  *
  * <pre>
  * offset  bytes
@@ -29,9 +29,9 @@ public final class Options {
     private final List<Entry> entries = new ArrayList<>();
     private @Nullable String defect;
 
-    // ---- reading
+    // ---- Reading
 
-    /** Never fails: reads up to the first {@link #defect}. */
+    /** Parses a message. It never fails, but stops at the first {@link #defect}. */
     public static Options of(byte[] message) {
         return read(ByteBuffer.wrap(message).position(Framing.HEADER_BYTES), false);
     }
@@ -70,7 +70,7 @@ public final class Options {
         return null;
     }
 
-    /** With the id 0 if it is broken. */
+    /** Parses a node entry. The result has ID 0 if the entry is malformed. */
     private static NodeInfo node(byte[] value) {
         Options inner = read(ByteBuffer.wrap(value), true);
         return new NodeInfo(
@@ -79,12 +79,12 @@ public final class Options {
                 (int) inner.number(Option.NODE_STATE));
     }
 
-    /** Why the message cannot be used, as a line of the log. */
+    /** Returns the reason why the message is malformed as a log line, or {@code null} if it is valid. */
     public @Nullable String defect() {
         return defect;
     }
 
-    /** Whether all of them are there. */
+    /** Returns whether all of these options are present. */
     public boolean has(Option... wanted) {
         return Stream.of(wanted).allMatch(option -> entries.stream().anyMatch(entry -> entry.option == option));
     }
@@ -98,17 +98,17 @@ public final class Options {
         return new byte[option.bytes];
     }
 
-    /** Unsigned. */
+    /** Returns the value of an option as an unsigned number. */
     public long number(Option option) {
         return new BigInteger(1, value(option)).longValue();
     }
 
-    /** Of an option that is there, and whose range has been checked. */
+    /** Returns the constant for an option that is present and whose range has been checked. */
     public <E extends Enum<E> & Coded> E constant(Option option, Class<E> type) {
         return Coded.find(type, number(option)).orElseThrow();
     }
 
-    /** Whether a list of what is supported has it. */
+    /** Returns whether a list of supported values contains the constant. */
     public boolean lists(Option list, Coded constant) {
         return ByteBuffer.wrap(value(list)).asCharBuffer().chars().anyMatch(code -> code == constant.code());
     }
@@ -134,18 +134,18 @@ public final class Options {
                 .toList();
     }
 
-    // ---- writing
+    // ---- Writing
 
     public static Options numbered(long sequence) {
         return new Options().with(Option.SEQUENCE, sequence);
     }
 
-    /** The beginning of an answer: this one's sequence number, if it has one. */
+    /** Starts a reply with this message's sequence number, if it has one. */
     public Options reply() {
         return new Options().copy(Option.SEQUENCE, this);
     }
 
-    /** If the other has it. */
+    /** Copies an option from {@code other}, if it is present there. */
     public Options copy(Option option, Options other) {
         return other.has(option) ? add(option, other.value(option)) : this;
     }
@@ -224,7 +224,7 @@ public final class Options {
         return bytes.array();
     }
 
-    /** The whole message. */
+    /** Encodes a complete message with these options. */
     public byte[] as(MessageKind kind) {
         return Framing.message(kind.code(), body());
     }

@@ -1,6 +1,6 @@
 package org.quorate.qdevice.wire;
 
-/** Spec 80 §2.4. */
+/** The error codes in qnetd's replies (spec 80 §2.4). */
 public enum ReplyError implements Coded {
     NONE(0),
     UNSUPPORTED_NEEDED_MESSAGE(1),

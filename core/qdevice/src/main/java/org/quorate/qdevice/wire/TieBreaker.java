@@ -21,7 +21,10 @@ public record TieBreaker(int mode, int nodeId) {
         return mode == NAMED;
     }
 
-    /** Of one node or more. A named one need not be among them. */
+    /**
+     * Returns the preferred node of a non-empty collection. A node that is configured by its ID need not be in the
+     * collection.
+     */
     public int preferred(Collection<Integer> nodeIds) {
         if (isNamed()) {
             return nodeId;

@@ -1,6 +1,6 @@
 package org.quorate.qdevice.wire;
 
-/** Spec 80 §3.2. */
+/** The level of TLS support that one end announces (spec 80 §3.2). */
 public enum TlsMode implements Coded {
     UNSUPPORTED(0, "Unsupported"),
     SUPPORTED(1, "Supported"),
@@ -19,7 +19,7 @@ public enum TlsMode implements Coded {
         return code;
     }
 
-    /** As the tools print it. */
+    /** Returns the name that the tools print. */
     @Override
     public String toString() {
         return title;

@@ -1,6 +1,6 @@
 package org.quorate.qdevice.wire;
 
-/** What a server answers (spec 80 §6.1). */
+/** The answers that qnetd gives to a node (spec 80 §6.1). */
 public enum Vote implements Coded {
     ACK(1, "ACK"),
     NACK(2, "NACK"),
@@ -29,7 +29,7 @@ public enum Vote implements Coded {
         return this == ACK || this == NACK;
     }
 
-    /** As the tools print it. */
+    /** Returns the name that the tools print. */
     @Override
     public String toString() {
         return title;

@@ -1,4 +1,4 @@
-/** Their messages (spec 80 §2). */
+/** Encodes and decodes the messages between the QDevice and qnetd (spec 80 §2). */
 @NullMarked
 package org.quorate.qdevice.wire;
 

@@ -21,7 +21,7 @@ import org.quorate.config.key.Keys;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.UnusableSetting;
 
-/** Ties the quorum device to the descriptions of its keys, and both to the real corosync-qdevice. */
+/** Checks the QDevice against the descriptions of its keys, and both against the real corosync-qdevice. */
 class DeviceSettingsTest {
     private final Map<String, String> values = new HashMap<>(Map.of(
             "totem.cluster_name",
