@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-qdevice-daemons</artifactId>
   <name>Quorate qdevice-daemons</name>
-  <description>The processes of the quorum device and its server, and their certificates.</description>
+  <description>The QDevice and qnetd daemons, and their certificates.</description>
   <properties>
     <!-- RSA is ten times slower without the optimizing compiler. -->
     <surefire.compiler>${surefire.optimizing}</surefire.compiler>

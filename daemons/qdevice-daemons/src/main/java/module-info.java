@@ -1,4 +1,4 @@
-/** The processes of the quorum device and its server, and their certificates. */
+/** Provides the QDevice and qnetd daemons, and manages their certificates. */
 module org.quorate.qdevice.daemons {
     requires org.quorate.host;
     requires transitive org.quorate.qdevice;

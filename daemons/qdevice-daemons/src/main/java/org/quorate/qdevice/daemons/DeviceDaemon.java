@@ -41,9 +41,9 @@ import org.quorate.qdevice.wire.Heuristics;
 import org.quorate.qdevice.wire.NodeInfo;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** corosync-qdevice: a {@link Device} beside this machine's engine, Quorate's or corosync. */
+/** The corosync-qdevice daemon, which connects a {@link Device} to this machine's Quorate or corosync. */
 public final class DeviceDaemon implements DaemonLife.Work, DeviceHost {
-    /** A ring may take any time to form. */
+    /** The call timeout is very long, because a ring may take arbitrarily long to form. */
     private static final ConnectOptions OPTIONS =
             ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER).withCallTimeout(Duration.ofDays(1));
 
@@ -112,7 +112,7 @@ public final class DeviceDaemon implements DaemonLife.Work, DeviceHost {
     private void reconfigure(Map<String, String> values) {
         configureLog(values);
         if (!values.containsKey("quorum.device.model")) {
-            log.log(Level.NOTICE, "corosync.conf has no quorum device any more");
+            log.log(Level.NOTICE, "The quorum device was removed from corosync.conf. Exiting");
             loop.stop(0);
             return;
         }
@@ -135,7 +135,7 @@ public final class DeviceDaemon implements DaemonLife.Work, DeviceHost {
                                 .map(node -> new NodeInfo(node.nodeId(), 0, node.state()))
                                 .toList());
             case VotequorumMessages.ExpectedVotesEvent expected -> device.onExpectedVotes(expected.expectedVotes());
-            default -> throw new IllegalArgumentException("no event of votequorum: " + event);
+            default -> throw new IllegalArgumentException("not a votequorum event: " + event);
         }
     }
 
@@ -191,7 +191,7 @@ public final class DeviceDaemon implements DaemonLife.Work, DeviceHost {
         return command.equals("status") ? Optional.of(DeviceStatus.of(device, verbose, loop::date)) : Optional.empty();
     }
 
-    /** The vote goes before the connections do, which end with the process. */
+    /** Withdraws the vote. That happens before the connections close, which they do when the process exits. */
     @Override
     public void close() {
         heuristics.killAll();

@@ -14,7 +14,10 @@ import org.quorate.client.Member;
 import org.quorate.qdevice.daemons.process.Loop;
 import org.quorate.qdevice.device.Device;
 
-/** A device's membership in {@link Device#GROUP}. Joining and sending wait for the ring, which may wait for the device, so a thread of their own does both. */
+/**
+ * The QDevice's membership in {@link Device#GROUP}. Joining and sending wait for the ring, which may itself wait for
+ * the device, so a separate thread does both.
+ */
 final class DeviceGroup implements GroupListener {
     private final BlockingQueue<byte[]> unsent = new ArrayBlockingQueue<>(1000);
     private final Device device;
@@ -34,13 +37,13 @@ final class DeviceGroup implements GroupListener {
                     group.send(unsent.take());
                 }
             } catch (ClusterException | InterruptedException e) {
-                end.accept(new ClusterException("Can't reach the other devices: " + e.getMessage(), e));
+                end.accept(new ClusterException("Can't reach the QDevices of the other nodes: " + e.getMessage(), e));
             }
         });
     }
 
     void send(byte[] message) {
-        // a choice that lacks a message is begun anew
+        // If a message is dropped, the server selection starts again.
         boolean _ = unsent.offer(message);
     }
 

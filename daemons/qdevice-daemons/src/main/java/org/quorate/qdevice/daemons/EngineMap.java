@@ -10,7 +10,10 @@ import org.quorate.client.ClusterMap;
 import org.quorate.client.Subscription;
 import org.quorate.qdevice.device.DeviceSettings;
 
-/** Follows the engine's configuration map. A thread of its own reads it: corosync answers no such request while its ring waits for the device. */
+/**
+ * Watches corosync's cmap. A separate thread reads it, because corosync answers no such request while its ring waits
+ * for the device.
+ */
 final class EngineMap {
     private static final String RELOADING = "config.totemconfig_reload_in_progress";
 
@@ -24,7 +27,10 @@ final class EngineMap {
         }
     }
 
-    /** Until two readings agree, for a reload can come in between, and half a node list is a smaller cluster. */
+    /**
+     * Reads the values until two passes agree. A reload can happen during a pass, and a partial node list would look
+     * like a smaller cluster.
+     */
     Map<String, String> read() {
         Map<String, String> before = Map.of();
         while (true) {

@@ -17,9 +17,9 @@ import org.quorate.qdevice.daemons.process.DaemonLog;
 import org.quorate.qdevice.daemons.process.TcpConnection;
 import org.quorate.qdevice.wire.Framing;
 
-/** Stands before the server on a connection, and answers one {@link Enrolment}. */
+/** Intercepts and answers one {@link Enrolment} on a connection, and passes all other messages to qnetd. */
 final class EnrolmentDesk implements Connection.Receiver {
-    /** Signing runs a program, so one request has its turn at a time. */
+    /** Signs one request at a time, because signing runs an external program. */
     private static final ExecutorService SIGNING = new ThreadPoolExecutor(
             1,
             1,
@@ -72,7 +72,7 @@ final class EnrolmentDesk implements Connection.Receiver {
     }
 
     private void refuse(String reason) {
-        log.log(Level.WARNING, "Refused a certificate: " + reason);
+        log.log(Level.WARNING, "Refused a certificate request: " + reason);
         connection.send(Framing.message(Enrolment.REFUSAL, reason.getBytes(UTF_8)));
     }
 

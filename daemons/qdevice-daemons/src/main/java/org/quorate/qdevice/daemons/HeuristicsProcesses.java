@@ -18,7 +18,10 @@ import org.quorate.qdevice.SettingText;
 import org.quorate.qdevice.daemons.process.Loop;
 import org.quorate.qdevice.wire.Heuristics;
 
-/** Runs the operator's commands (spec 80 §7). They are started by another thread, since a program on a hanging disk would hold the loop. */
+/**
+ * Runs the operator's heuristics commands (spec 80 §7). Separate threads start them, because a program on a hung disk
+ * would block the event loop.
+ */
 final class HeuristicsProcesses {
     private static final class Run {
         final CompletableFuture<Boolean> isOver = new CompletableFuture<>();
@@ -59,11 +62,11 @@ final class HeuristicsProcesses {
     private boolean passes(String name, List<String> words, Run run) {
         String subject = "worker: process " + name;
         if (words.isEmpty() || !(words.getFirst().contains("/") || settings.isOn("heuristics_use_execvp"))) {
-            log.log(Level.WARNING, subject + " cannot be started: give the program's whole path");
+            log.log(Level.WARNING, subject + " cannot be started: specify the program's full path");
             return false;
         }
         if (!places.tryAcquire()) {
-            log.log(Level.WARNING, subject + " cannot be started: too many earlier ones have not ended");
+            log.log(Level.WARNING, subject + " cannot be started: too many earlier processes are still running");
             return false;
         }
         try {
@@ -84,7 +87,7 @@ final class HeuristicsProcesses {
         }
     }
 
-    /** One that outlives its run gets SIGTERM after an interval, then SIGKILL. */
+    /** Waits for a process. If it outlives its run, it gets SIGTERM after one interval, and then SIGKILL. */
     private int await(Process process, Run run) throws InterruptedException {
         alive.add(process);
         Object _ = CompletableFuture.anyOf(process.onExit(), run.isOver).join();

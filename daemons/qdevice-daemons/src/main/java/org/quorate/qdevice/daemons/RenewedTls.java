@@ -10,7 +10,10 @@ import org.quorate.qdevice.daemons.certificates.NssStore;
 import org.quorate.qdevice.daemons.certificates.Tls;
 import org.quorate.qdevice.daemons.process.DaemonLog;
 
-/** The TLS of a store whose certificate is looked at every day, and renewed in time. Open connections stay as they are. */
+/**
+ * Provides the TLS context of a certificate store. It checks the certificate daily and renews it before it expires.
+ * Open connections are not affected.
+ */
 final class RenewedTls {
     @FunctionalInterface
     interface Renewal {
@@ -32,7 +35,7 @@ final class RenewedTls {
                 } catch (IOException e) {
                     log.log(
                             Level.WARNING,
-                            "Can't renew the certificate '" + nickname + "'; the next try is tomorrow: "
+                            "Can't renew the certificate '" + nickname + "'; retrying in 24 hours: "
                                     + DaemonLog.reason(e));
                 }
                 LockSupport.parkNanos(TimeUnit.DAYS.toNanos(1));

@@ -29,7 +29,7 @@ import org.quorate.qdevice.server.ServerSettings;
 import org.quorate.qdevice.server.ServerStatus;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** corosync-qnetd: a {@link Server} on a TCP port. */
+/** The corosync-qnetd daemon, which runs a {@link Server} on a TCP port. */
 public final class ServerDaemon implements DaemonLife.Work {
     private final ServerSettings settings;
     private final Loop loop;
@@ -40,7 +40,11 @@ public final class ServerDaemon implements DaemonLife.Work {
     private final ServerSocketChannel listener;
     private final boolean isV6;
 
-    /** @param ipVersion 4 or 6; 0 for both */
+    /**
+     * Starts listening.
+     *
+     * @param ipVersion 4, 6, or 0 for both
+     */
     public ServerDaemon(ServerSettings settings, int ipVersion, Loop loop, LineLog log) throws IOException {
         this.settings = settings;
         this.loop = loop;
@@ -64,11 +68,11 @@ public final class ServerDaemon implements DaemonLife.Work {
                     "Can't listen on " + settings.address() + ':' + settings.port() + ": " + DaemonLog.reason(e), e);
         }
         isV6 = listener.socket().getInetAddress() instanceof Inet6Address;
-        // A virtual thread takes its turn behind the handshakes, so that no more of them begin than can be finished.
+        // A virtual thread is scheduled behind the TLS handshakes, so no more handshakes start than can be finished.
         Thread.startVirtualThread(this::acceptAll);
     }
 
-    /** For who has let the machine choose it. */
+    /** Returns the listening port, which is useful if the system chose it. */
     public int port() {
         return listener.socket().getLocalPort();
     }
@@ -119,7 +123,10 @@ public final class ServerDaemon implements DaemonLife.Work {
         };
     }
 
-    /** The connections end with the process, all at once: the server must decide nothing by their going. */
+    /**
+     * Stops listening. The connections all close at once when the process exits, so that the server decides nothing
+     * based on their closing.
+     */
     @Override
     public void close() throws IOException {
         listener.close();

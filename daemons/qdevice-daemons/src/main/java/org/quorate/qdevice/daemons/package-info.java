@@ -1,4 +1,4 @@
-/** The two daemons. */
+/** Provides the corosync-qdevice and corosync-qnetd daemons. */
 @NullMarked
 package org.quorate.qdevice.daemons;
 

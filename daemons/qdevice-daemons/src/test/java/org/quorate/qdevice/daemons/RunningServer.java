@@ -19,7 +19,7 @@ import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.TieBreaker;
 import org.quorate.qdevice.wire.TlsMode;
 
-/** A server in this process, on 127.0.0.1. */
+/** Runs a qnetd in this process, on 127.0.0.1. */
 public final class RunningServer implements AutoCloseable {
     public final List<String> log = new CopyOnWriteArrayList<>();
     public final Path socket;

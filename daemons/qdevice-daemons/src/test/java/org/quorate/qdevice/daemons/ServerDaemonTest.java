@@ -57,7 +57,7 @@ class ServerDaemonTest {
                     })
                     .isInstanceOf(IOException.class);
             assertThat(ToolSocket.ask(server.socket, "status\n")).contains("clients:\t\t0");
-            assertThat(server.log).anyMatch(line -> line.endsWith("It does not read what is sent to it"));
+            assertThat(server.log).anyMatch(line -> line.endsWith("The peer does not read the messages sent to it"));
         }
     }
 }

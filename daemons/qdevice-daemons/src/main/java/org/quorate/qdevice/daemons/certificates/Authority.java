@@ -16,14 +16,20 @@ import org.quorate.posix.process.Accounts;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.device.ServerAddress;
 
-/** A server's store: the authority that signs for the server and for its clusters (spec 80 §5.3). */
+/**
+ * The certificate store of qnetd, with the CA that signs the certificates of the server and of its clusters (spec 80
+ * §5.3).
+ */
 public record Authority(NssStore store) {
     public static final Authority USUAL =
             new Authority(new NssStore(Path.of(AdvancedSettings.ofServer().text("nss_db_dir"))));
     public static final String EXPORTED = "qnetd-cacert.crt";
     static final String SERVER_NAME = "Qnetd Server";
 
-    /** Nothing can be revoked here, so an early end would protect little, and could cost a cluster its vote. */
+    /**
+     * The validity of certificates, in months. Nothing can be revoked here, so early expiry would add little
+     * protection, and could cost a cluster its vote.
+     */
     private static final String MONTHS = "1200";
 
     private static final String SERIAL = "serial.txt";
@@ -34,7 +40,7 @@ public record Authority(NssStore store) {
         store.write(SERIAL, "100\n".getBytes(UTF_8), isGroupWritable ? "rw-rw----" : "rw-r-----");
         progress.accept("Creating new CA");
         String noise = store.file(NssStore.NOISE).toString();
-        // an authority, with none below it, and that is critical
+        // The answers mean: this is a CA, its path length is 0, and the extension is critical.
         byte[] prompts = store.certutil(
                 "y\n0\ny\n".getBytes(UTF_8),
                 "-S",
@@ -77,7 +83,10 @@ public record Authority(NssStore store) {
                 "QNetd CA certificate is exported as " + store.write(EXPORTED, text.toByteArray(), "rw-r--r--"));
     }
 
-    /** The service's user owns it. The package does not make it, since most machines are no server. */
+    /**
+     * Creates the store's parent directory, owned by the service's user. The package does not create it, because most
+     * machines do not run qnetd.
+     */
     private void makeHome() throws IOException {
         Path home = store.directory().resolveSibling("");
         OptionalInt user = Accounts.uidOf("coroqnetd");
@@ -91,8 +100,9 @@ public record Authority(NssStore store) {
         synchronized (Authority.class) {
             String last = Files.readString(store.file(SERIAL)).strip();
             if (!last.matches("[0-9]{1,9}")) {
-                throw new IOException(store.file(SERIAL)
-                        + " is damaged; write a number into it that is higher than that of any certificate");
+                throw new IOException(
+                        store.file(SERIAL)
+                                + " is corrupt; write a number into it that is higher than the serial number of any certificate");
             }
             String next = Integer.toString(Integer.parseInt(last) + 1);
             store.write(
@@ -103,14 +113,14 @@ public record Authority(NssStore store) {
         }
     }
 
-    /** Both in DER. Whatever name the request has is signed. */
+    /** Signs a request for whatever name it contains. The request and the result are in DER. */
     public byte[] sign(byte[] request) throws IOException {
         return store.certutil(request, "-C", "-c", NssStore.AUTHORITY, "-m", nextSerial(), "-v", MONTHS);
     }
 
     public Path certificateOf(String cluster) throws IOException {
         if (cluster.contains("/")) {
-            throw new IOException("a cluster's name cannot have a slash in it");
+            throw new IOException("a cluster name must not contain a slash");
         }
         return store.file("cluster-" + cluster + ".crt");
     }
@@ -119,15 +129,15 @@ public record Authority(NssStore store) {
         return store.write(String.valueOf(certificateOf(cluster).getFileName()), certificate, "rw-r-----");
     }
 
-    /** For a request from the network: it gets its cluster's name and nothing else. */
+    /** Signs a request from the network, which may contain only its cluster's name. */
     public byte[] signFor(String cluster, byte[] request) throws IOException {
         byte[] signed = sign(request);
         X509Certificate made = NssStore.parse(signed).getFirst();
-        // both are null only without any extension
+        // Both are null only if the certificate has no extensions.
         if (!made.getSubjectX500Principal().getName().equalsIgnoreCase("CN=" + cluster)
                 || made.getCriticalExtensionOIDs() != null
                 || made.getNonCriticalExtensionOIDs() != null) {
-            throw new IOException("the request is for more than the name '" + cluster + "'");
+            throw new IOException("the certificate request must contain only the cluster name '" + cluster + "'");
         }
         keep(cluster, signed);
         return signed;
@@ -137,9 +147,12 @@ public record Authority(NssStore store) {
         store.importCertificate(nickname, "u,u,u", sign(store.renewalRequest(nickname)));
     }
 
-    // ---- invitations
+    // ---- Invitations
 
-    /** Debian's store is read-only for the server, which has to sign for an invited cluster. Returns whether it was. */
+    /**
+     * Makes the store writable for qnetd, which has to sign for an invited cluster; Debian's store is read-only for it.
+     * Returns whether the store was read-only.
+     */
     public boolean allowSigning() throws IOException {
         return store.openToGroup(SERIAL, "pkcs11.txt");
     }
@@ -153,14 +166,17 @@ public record Authority(NssStore store) {
         return invitation;
     }
 
-    /** Whether it was good. It is not any more. */
+    /** Consumes an invitation, and returns whether it was valid. */
     public boolean redeem(String cluster, String secret) throws IOException {
         Path file = store.file(invitationFile(cluster, secret));
         boolean isInTime = file.toFile().lastModified() > System.currentTimeMillis();
         return Files.deleteIfExists(file) && isInTime;
     }
 
-    /** An empty file, whose time is the invitation's end. */
+    /**
+     * Returns the name of an invitation's file. The file is empty, and its modification time is the invitation's
+     * expiry.
+     */
     private static String invitationFile(String cluster, String secret) {
         return "invitation-" + Enrolment.sha256((cluster + '\n' + secret).getBytes(UTF_8));
     }

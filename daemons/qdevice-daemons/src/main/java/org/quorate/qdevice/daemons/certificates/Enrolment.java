@@ -27,10 +27,11 @@ import org.quorate.qdevice.wire.Options;
 import org.quorate.qdevice.wire.TlsMode;
 
 /**
- * A cluster's request for a certificate. It is Quorate's own message, sent in the place of Init (spec 80 §17).
+ * A cluster's request for a certificate. This message is specific to Quorate and is sent instead of Init (spec 80 §17).
  *
- * @param secret of an invitation; empty to renew the certificate that the connection has shown
- * @param request PKCS#10 in DER
+ * @param secret the secret of an invitation, or an empty string to renew the certificate that the connection has
+ *     presented
+ * @param request the PKCS#10 request in DER
  */
 public record Enrolment(String cluster, String secret, byte[] request) {
     public static final int REQUEST = 0x5100;
@@ -45,9 +46,9 @@ public record Enrolment(String cluster, String secret, byte[] request) {
     }
 
     /**
-     * Makes a store with the cluster's certificate.
+     * Creates a store with the cluster's certificate.
      *
-     * @return the authority's certificate
+     * @return the CA certificate
      */
     public static byte[] redeem(QnetdInvitation invitation, NodeStore node) throws IOException {
         Tls pinned = new Tls(
@@ -68,11 +69,11 @@ public record Enrolment(String cluster, String secret, byte[] request) {
                     .submit(tls));
             return authority;
         } catch (CertificateException e) {
-            throw new IOException("the authority's certificate is damaged: " + e.getMessage(), e);
+            throw new IOException("the CA certificate is corrupt: " + e.getMessage(), e);
         }
     }
 
-    /** Each node does so for itself. The key stays. */
+    /** Renews this node's certificate and keeps the key. Each node renews its own copy. */
     public static void renew(DeviceSettings settings, int server) throws IOException {
         NssStore store = NodeStore.of(settings.advanced, server).store();
         String nickname = settings.advanced.text("net_nss_client_cert_nickname");
@@ -90,7 +91,7 @@ public record Enrolment(String cluster, String secret, byte[] request) {
                 .write(Options.numbered(1).withClusterName(cluster).as(MessageKind.PREINIT));
         if (Options.of(MessageStream.read(socket.getInputStream(), MAX_BYTES)).number(Option.TLS)
                 == TlsMode.UNSUPPORTED.code()) {
-            throw new IOException("it is no qnetd, or runs without TLS");
+            throw new IOException("the server is not a qnetd, or runs without TLS");
         }
         socket.getOutputStream().write(Options.numbered(2).as(MessageKind.START_TLS));
         return tls.asClient(socket, serverName);
@@ -107,7 +108,9 @@ public record Enrolment(String cluster, String secret, byte[] request) {
         return switch (Framing.kind(answer)) {
             case CERTIFICATE -> Framing.body(answer);
             case REFUSAL -> throw new IOException(StatusLines.printable(new String(Framing.body(answer), UTF_8)));
-            default -> throw new IOException("that qnetd is not Quorate's, and signs only by corosync-qnetd-certutil");
+            default ->
+                throw new IOException(
+                        "the server is not Quorate's qnetd; it signs certificates only with corosync-qnetd-certutil");
         };
     }
 

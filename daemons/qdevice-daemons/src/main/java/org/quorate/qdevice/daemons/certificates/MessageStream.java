@@ -15,14 +15,14 @@ import org.quorate.posix.net.NameResolver;
 import org.quorate.qdevice.device.ServerAddress;
 import org.quorate.qdevice.wire.Framing;
 
-/** Messages on a socket, for threads that may wait. */
+/** Connects to qnetd and reads its messages with blocking I/O. */
 public final class MessageStream {
     private MessageStream() {}
 
     /**
-     * Tries each address of the host.
+     * Connects, trying each address of the host in turn.
      *
-     * @param ipVersion 4 or 6; 0 for either
+     * @param ipVersion 4, 6, or 0 for either
      */
     public static Socket connect(ServerAddress server, int ipVersion, long patienceMillis) throws IOException {
         List<InetAddress> addresses = addresses(server.host(), ipVersion);
@@ -41,18 +41,21 @@ public final class MessageStream {
         }
     }
 
-    /** One or more. */
+    /** Resolves a host to one or more addresses. */
     public static List<InetAddress> addresses(String host, int ipVersion) throws UnknownHostException {
         List<InetAddress> found = Stream.of(InetAddress.getAllByName(NameResolver.canonical(host)))
                 .filter(address -> ipVersion != (address instanceof Inet4Address ? 6 : 4))
                 .toList();
         if (found.isEmpty()) {
-            throw new UnknownHostException(host + " has no address of IPv" + ipVersion);
+            throw new UnknownHostException(host + " has no IPv" + ipVersion + " address");
         }
         return found;
     }
 
-    /** Reads no byte more. Of a message that is too long it skips the body, and returns the header. */
+    /**
+     * Reads exactly one message and nothing beyond it. For an oversized message, it skips the body and returns the
+     * header.
+     */
     public static byte[] read(InputStream in, int maxBytes) throws IOException {
         byte[] header = exactly(in, Framing.HEADER_BYTES);
         long body = Framing.length(header) - Framing.HEADER_BYTES;
@@ -66,7 +69,7 @@ public final class MessageStream {
     private static byte[] exactly(InputStream in, int length) throws IOException {
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {
-            throw new EOFException("the other end has closed the connection");
+            throw new EOFException("the peer closed the connection");
         }
         return bytes;
     }

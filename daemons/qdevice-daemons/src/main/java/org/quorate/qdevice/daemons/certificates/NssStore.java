@@ -37,14 +37,20 @@ import org.quorate.host.Subprocess;
 import org.quorate.posix.file.DurableFile;
 import org.quorate.posix.process.Accounts;
 
-/** A directory with NSS's data bases (spec 80 §5.2). NSS's own programs read and write them, so the originals can use them at any time. */
+/**
+ * A directory with NSS databases (spec 80 §5.2). They are read and written with NSS's own tools, so corosync-qdevice
+ * and corosync-qnetd can use them at any time.
+ */
 public record NssStore(Path directory) {
     static final String AUTHORITY = "QNet CA";
     static final String NOISE = "noise.txt";
     private static final String PASSWORD = "pwdfile.txt";
     private static final List<String> DATA_BASES = List.of("cert9.db", "key4.db", "cert8.db", "key3.db", PASSWORD);
 
-    /** Taking a key out costs seconds, so it is kept. Only where the data base has no password either. */
+    /**
+     * The file that caches the private key, because exporting a key takes seconds. It is used only if the database has
+     * no password either.
+     */
     private static final String KEY_COPY = "quorate-key.der";
 
     public Path file(String name) {
@@ -78,7 +84,10 @@ public record NssStore(Path directory) {
         return file(name);
     }
 
-    /** Lets the directory's group change these files and the data bases, if only root could. Returns whether that was so. */
+    /**
+     * Lets the directory's group modify the databases and these files, if only root could so far. Returns whether
+     * anything was changed.
+     */
     boolean openToGroup(String... more) throws IOException {
         Set<PosixFilePermission> mode = Files.getPosixFilePermissions(directory);
         if (!Files.getAttribute(directory, "unix:uid").equals(0)
@@ -96,7 +105,10 @@ public record NssStore(Path directory) {
         return true;
     }
 
-    /** What root makes belongs to the owner of the directory around it: the server runs as that user. */
+    /**
+     * Sets the mode. If root creates the file, it is given to the owner of its parent directory, because qnetd runs as
+     * that user.
+     */
     private static void handOver(Path path, String mode) throws IOException {
         PosixFileAttributeView view =
                 Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
@@ -109,24 +121,24 @@ public record NssStore(Path directory) {
         }
     }
 
-    // ---- NSS's programs
+    // ---- NSS tools
 
     byte[] certutil(byte[] input, String... arguments) throws IOException {
         return run("certutil", "-f", input, arguments);
     }
 
-    /** PKCS#12 with an empty password. */
+    /** Exports a key and its certificate as PKCS#12 with an empty password. */
     byte[] export(String nickname) throws IOException {
         Path work = Files.createTempDirectory("qnet");
         Path file = work.resolve("identity.p12");
         try {
-            // from a copy: pk12util wants to write, and Debian's server may only read its store
+            // The export uses a copy, because pk12util needs write access and Debian's qnetd may only read its store.
             for (String name : DATA_BASES) {
                 if (Files.isReadable(file(name))) {
                     Files.write(work.resolve(name), Files.readAllBytes(file(name)));
                 }
             }
-            // certificates are no secret, and each layer of encryption takes a second
+            // Certificates are not secret, and each layer of encryption takes a second.
             new NssStore(work)
                     .run("pk12util", "-k", new byte[0], "-o", file.toString(), "-n", nickname, "-W", "", "-C", "NONE");
             return Files.readAllBytes(file);
@@ -160,7 +172,7 @@ public record NssStore(Path directory) {
         try {
             ending = Subprocess.run(new ProcessBuilder(words), input);
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + "; it comes with the package libnss3-tools", e);
+            throw new IOException(e.getMessage() + "; install the package libnss3-tools", e);
         }
         if (ending.status() != 0) {
             throw new IOException(directory + ": "
@@ -172,7 +184,7 @@ public record NssStore(Path directory) {
         return ending.output();
     }
 
-    // ---- reading
+    // ---- Reading
 
     static List<X509Certificate> parse(byte[] encoded) throws IOException {
         try {
@@ -182,18 +194,18 @@ public record NssStore(Path directory) {
                     .map(X509Certificate.class::cast)
                     .toList();
         } catch (CertificateException e) {
-            throw new IOException("that is no certificate: " + e.getMessage(), e);
+            throw new IOException("the input is not a certificate: " + e.getMessage(), e);
         }
     }
 
-    /** Of those with this nickname the one that lasts longest. */
+    /** Returns the certificate with this nickname that expires last. */
     X509Certificate certificate(String nickname) throws IOException {
         return parse(certutil(new byte[0], "-L", "-a", "-n", nickname)).stream()
                 .max(Comparator.comparing(X509Certificate::getNotAfter))
                 .orElseThrow(() -> new IOException(directory + " has no certificate '" + nickname + "'"));
     }
 
-    /** Whether it is in the last third of its life. */
+    /** Returns whether the certificate is in the last third of its validity period. */
     public boolean isDueForRenewal(String nickname, Instant now) throws IOException {
         X509Certificate certificate = certificate(nickname);
         Instant end = certificate.getNotAfter().toInstant();
@@ -201,7 +213,7 @@ public record NssStore(Path directory) {
                 Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(3)));
     }
 
-    /** For the name and the key that it has. */
+    /** Creates a request for the certificate's existing name and key. */
     byte[] renewalRequest(String nickname) throws IOException {
         return certutil(
                 new byte[0],
@@ -212,12 +224,16 @@ public record NssStore(Path directory) {
                 certificate(nickname).getSubjectX500Principal().getName());
     }
 
-    /** @param isServer a device needs no certificate of its own */
+    /**
+     * Creates the TLS context for this store.
+     *
+     * @param isServer whether it is for qnetd; a QDevice need not have a certificate of its own
+     */
     public Tls open(String nickname, boolean isServer) throws IOException {
         if (!exists()) {
-            throw new IOException(
-                    "Can't open NSS DB directory " + directory + ": there is no data base that this user can read. '"
-                            + (isServer ? "corosync-qnetd-certutil -i" : "pvecm qdevice setup") + "' makes one");
+            throw new IOException("Can't open NSS DB directory " + directory
+                    + ": there is no database that this user can read. Create one with '"
+                    + (isServer ? "corosync-qnetd-certutil -i" : "pvecm qdevice setup") + "'");
         }
         List<X509Certificate> authorities = new ArrayList<>();
         boolean hasIdentity = isServer;

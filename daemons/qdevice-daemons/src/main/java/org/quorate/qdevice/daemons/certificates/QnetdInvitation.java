@@ -6,12 +6,15 @@ import java.util.regex.Pattern;
 import org.quorate.qdevice.device.ServerAddress;
 
 /**
- * What lets one cluster get its certificate from a server, once.
+ * A single-use token with which one cluster obtains its certificate from a qnetd.
  *
- * @param authority SHA-256 of the authority's public key, by which the cluster knows the server
+ * @param authority the SHA-256 of the CA's public key, by which the cluster authenticates the server
  */
 public record QnetdInvitation(String cluster, ServerAddress server, String authority, String secret) {
-    /** Of a cluster that can be invited. Without a blank it cannot be the server's. */
+    /**
+     * The pattern for the name of a cluster that can be invited. It allows no spaces, so it cannot match the server's
+     * name.
+     */
     public static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
 
     public static final String HOST = "[A-Za-z0-9:][A-Za-z0-9.:-]{0,252}";
@@ -21,7 +24,8 @@ public record QnetdInvitation(String cluster, ServerAddress server, String autho
                         "qnetd1/(" + NAME + ")/(" + HOST + ")/([0-9]{1,5})/([0-9a-f]{64})/([0-9a-f]{40})")
                 .matcher(word.strip());
         if (!parts.matches() || Integer.parseInt(parts.group(3)) > 65535) {
-            throw new IOException("that is not the whole word that 'quorate qnetd invite' prints");
+            throw new IOException(
+                    "the token is incomplete or malformed; copy the whole token that 'quorate qnetd invite' prints");
         }
         return new QnetdInvitation(
                 parts.group(1),

@@ -10,15 +10,22 @@ import java.util.stream.Stream;
 import org.quorate.host.Subprocess;
 import org.quorate.qdevice.StatusLines;
 
-/** The originals' way to their certificates: root's ssh to the server and to each node (spec 80 §5.4, spec 70 §1.12). Either may run the originals. */
+/**
+ * Distributes certificates as corosync-qdevice's tools and pvecm do, over root's ssh to the qnetd host and to each node
+ * (spec 80 §5.4, spec 70 §1.12). Either side may run corosync's programs instead of Quorate's.
+ */
 public record SshSetup(String cluster, Remote server, List<Remote> nodes, Consumer<String> progress) {
-    /** @param ssh the command up to what is run there; {@code sh -c} for this machine */
+    /**
+     * A machine on which commands are run.
+     *
+     * @param ssh the command prefix that runs a line there; {@code sh -c} for this machine
+     */
     public record Remote(String name, List<String> ssh) {
         public static Remote at(String host) {
             return new Remote(host, List.of("ssh", "-o", "ConnectTimeout=10", "-l", "root", "--", host));
         }
 
-        /** A line of its shell. Returns what it prints. */
+        /** Runs a shell command line on the machine and returns its output. */
         public byte[] run(String line, byte[] input) throws IOException {
             Subprocess.Ending ending = Subprocess.run(
                     new ProcessBuilder(
@@ -43,7 +50,10 @@ public record SshSetup(String cluster, Remote server, List<Remote> nodes, Consum
             return run("cat " + quoted(file));
         }
 
-        /** The file is readable by root alone, and has no name that others could guess. */
+        /**
+         * Runs a command on a temporary file with this content. Only root can read the file, and its name cannot be
+         * guessed.
+         */
         byte[] runOnFile(String line, byte[] content) throws IOException {
             return run("f=$(mktemp) && trap 'rm -f $f' EXIT && cat >$f && " + line + " -c $f", content);
         }
@@ -51,7 +61,7 @@ public record SshSetup(String cluster, Remote server, List<Remote> nodes, Consum
 
     private static final String ON_NODE = "corosync-qdevice-net-certutil";
 
-    /** No node may have a store yet. */
+    /** Runs the setup. No node may have a certificate store yet. */
     public void run() throws IOException {
         Path exported = Authority.USUAL.store().file(Authority.EXPORTED);
         Remote first = nodes.getFirst();

@@ -29,22 +29,30 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** One end's TLS (spec 80 §5.1, §5.5). */
+/** The TLS context of one end of a qnetd connection (spec 80 §5.1, §5.5). */
 public final class Tls {
     private static final int DNS_NAME = 2;
 
     static {
-        // The original's client names the server "Qnetd Server", which Java refuses as a host's name. This is read once
-        // in a process.
+        // corosync-qdevice sends the server name "Qnetd Server", which Java rejects as a host name. This property is
+        // read once per process.
         System.setProperty("jdk.tls.server.disableExtensions", "server_name");
     }
 
-    /** @param chain the own certificate first */
+    /**
+     * A private key with its certificates.
+     *
+     * @param chain the certificate chain, starting with this end's own certificate
+     */
     record Identity(PrivateKey key, List<X509Certificate> chain) {}
 
     private final SSLContext context;
 
-    /** @param authorities those to trust, given the other end's chain */
+    /**
+     * Creates a context.
+     *
+     * @param authorities returns the CAs to trust, given the peer's chain
+     */
     Tls(@Nullable Identity own, UnaryOperator<List<X509Certificate>> authorities) throws IOException {
         try {
             KeyStore keys = KeyStore.getInstance("JKS");
@@ -62,7 +70,10 @@ public final class Tls {
         }
     }
 
-    /** A client without a certificate gets through the handshake, so that it can show an {@link Enrolment}. */
+    /**
+     * Performs the server's handshake. A client without a certificate may complete it, so that it can send an
+     * {@link Enrolment}.
+     */
     public SSLSocket asServer(Socket socket, boolean asksForCertificate) throws IOException {
         SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, null, true);
         tls.setWantClientAuth(asksForCertificate);
@@ -71,13 +82,14 @@ public final class Tls {
     }
 
     public SSLSocket asClient(Socket socket, String serverName) throws IOException {
-        // without host and port no session is resumed
+        // Without a real host and port, no session is resumed.
         SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, "qnetd", -1, true);
         tls.startHandshake();
         if (peerOf(tls)
                 .filter(certificate -> bearsName(certificate, serverName))
                 .isEmpty()) {
-            throw new IOException("Server certificate verification failure. It is not for '" + serverName + "'");
+            throw new IOException(
+                    "Server certificate verification failure. The certificate was not issued for '" + serverName + "'");
         }
         return tls;
     }
@@ -90,7 +102,10 @@ public final class Tls {
         }
     }
 
-    /** By its DNS names if it has any, else by its common name. There are no wildcards. */
+    /**
+     * Returns whether the certificate has this name. It compares the DNS names if there are any, and otherwise the
+     * common name. Wildcards are not supported.
+     */
     public static boolean bearsName(X509Certificate certificate, String name) {
         try {
             List<String> names = Stream.ofNullable(certificate.getSubjectAlternativeNames())
@@ -104,7 +119,7 @@ public final class Tls {
         } catch (CertificateException unreadable) {
             return false;
         }
-        // RFC 2253: commas part the names, a backslash protects a character
+        // In RFC 2253, commas separate the names and a backslash escapes a character.
         return Pattern.compile("(?:\\\\.|[^\\\\,])++")
                 .matcher(certificate.getSubjectX500Principal().getName())
                 .results()
@@ -120,7 +135,10 @@ public final class Tls {
             validate(List.of(chain), Date.from(Instant.now()));
         }
 
-        /** Whatever the time, as the original does: a wrong clock must not cost the vote. */
+        /**
+         * Validates the chain regardless of the current time, as corosync-qdevice does. A wrong clock must not cost the
+         * vote.
+         */
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
             validate(List.of(chain), chain[0].getNotBefore());
@@ -143,8 +161,8 @@ public final class Tls {
                                 rules);
             } catch (GeneralSecurityException e) {
                 throw new CertificateException(
-                        "The other end's certificate is of another authority, or is not valid now (" + e.getMessage()
-                                + ')',
+                        "The peer's certificate was issued by another CA, or is expired or not yet valid ("
+                                + e.getMessage() + ')',
                         e);
             }
         }

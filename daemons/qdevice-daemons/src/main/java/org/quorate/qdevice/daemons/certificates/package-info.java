@@ -1,4 +1,4 @@
-/** The certificate stores of both ends, and how a cluster gets into them (spec 80 §5). */
+/** Manages the certificate stores of the QDevice and of qnetd, and the enrollment of a cluster (spec 80 §5). */
 @NullMarked
 package org.quorate.qdevice.daemons.certificates;
 

@@ -18,7 +18,7 @@ import org.quorate.posix.process.BackgroundStart;
 import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.UnusableSetting;
 
-/** From the pid file to the exit status (spec 80 §8.1, §12). */
+/** Runs a daemon from locking its PID file to returning its exit status (spec 80 §8.1, §12). */
 public final class DaemonLife {
     private static final String DETACHED_PROPERTY = "org.quorate.detached";
     private static final String READY = "ready";
@@ -26,10 +26,10 @@ public final class DaemonLife {
     /** Whether {@link #startInBackground} has started this process and waits for its report on standard output. */
     public static final boolean IS_DETACHED = Boolean.getBoolean(DETACHED_PROPERTY);
 
-    /** A device or a server that runs. */
+    /** A running QDevice or qnetd. */
     public interface Work extends ToolSocket.Commands, Closeable {}
 
-    /** Starts one. */
+    /** Starts a QDevice or a qnetd. */
     @FunctionalInterface
     public interface Start {
         Work on(Loop loop, DaemonLog log) throws IOException, UnusableSetting;
@@ -51,7 +51,10 @@ public final class DaemonLife {
         return 1;
     }
 
-    /** The caller ends the process by {@link Runtime#halt}: a signal's status must not take the place of the one returned. */
+    /**
+     * Runs the daemon and returns its exit status. The caller must exit with {@link Runtime#halt}, so that a signal's
+     * status does not replace the returned one.
+     */
     public static int run(AdvancedSettings settings, DaemonLog log, Start start) {
         Loop loop = new Loop();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

@@ -12,12 +12,12 @@ import org.quorate.posix.local.Syslog;
 import org.quorate.qdevice.LineLog;
 import org.quorate.qdevice.StatusLines;
 
-/** To syslog and to standard error (spec 80 §13), by any thread. */
+/** Logs to syslog and to standard error (spec 80 §13). Any thread may use it. */
 public final class DaemonLog implements LineLog {
     private static final int MAX_CHARACTERS = 1000;
     private static final int LINES_A_SECOND = 200;
 
-    /** Then the journal gets both, and would have each line twice. */
+    /** Whether this is a systemd unit, whose journal receives both outputs and would show each line twice. */
     private static final boolean IS_UNIT =
             System.getenv("JOURNAL_STREAM") != null && System.getenv("NOTIFY_SOCKET") != null;
 
@@ -27,7 +27,11 @@ public final class DaemonLog implements LineLog {
     private long second;
     private int lines;
 
-    /** @param debugOptions how often {@code -d} was given */
+    /**
+     * Creates the log.
+     *
+     * @param debugOptions the number of times that {@code -d} was given
+     */
     public DaemonLog(String program, int debugOptions) throws IOException {
         syslog = new Syslog(program);
         this.debugOptions = debugOptions;
@@ -48,7 +52,7 @@ public final class DaemonLog implements LineLog {
         if (lines < LINES_A_SECOND || level == Level.CRIT) {
             write(level, StatusLines.printable(text.substring(0, Math.min(text.length(), MAX_CHARACTERS))));
         } else if (lines == LINES_A_SECOND) {
-            write(Level.WARNING, "Further lines of this second are left out");
+            write(Level.WARNING, "Too many log messages; suppressing the rest for this second");
         }
     }
 
@@ -60,7 +64,7 @@ public final class DaemonLog implements LineLog {
         }
     }
 
-    /** Java's own message for a file is often its name alone. */
+    /** Describes an exception. Java's own message for a file error is often only the file name. */
     public static String reason(Exception failure) {
         return switch (failure) {
             case NoSuchFileException _ -> failure.getMessage() + ": No such file or directory";

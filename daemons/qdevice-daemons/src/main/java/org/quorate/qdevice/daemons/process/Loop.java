@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.quorate.base.time.TimerQueue;
 
-/** The thread that owns a device or a server. Each thread that feeds it waits for its turn, so the queue is no longer than they are many. */
+/**
+ * The event loop whose thread owns a QDevice or a qnetd. Each thread that submits work waits for it to be done, so the
+ * queue is never longer than the number of those threads.
+ */
 public final class Loop implements Executor {
     public final TimerQueue timers = new TimerQueue();
 
@@ -19,20 +22,20 @@ public final class Loop implements Executor {
     private final long originNanos = System.nanoTime();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
-    /** Without waiting: for what comes rarely. */
+    /** Submits a task without waiting. It is meant for rare events. */
     @Override
     public void execute(Runnable input) {
         inputs.add(input);
     }
 
-    /** Returns when the owner has done it. What it throws ends the loop. */
+    /** Runs a task on the loop's thread and waits for its result. If the task throws, the loop exits. */
     public <T> T ask(Supplier<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         execute(() -> answer.complete(question.get()));
         return answer.join();
     }
 
-    /** As {@link #ask}. */
+    /** Runs a task without a result like {@link #ask}. */
     public void tell(Runnable input) {
         boolean _ = ask(() -> {
             input.run();
@@ -40,13 +43,13 @@ public final class Loop implements Executor {
         });
     }
 
-    /** By any thread. The first status counts. */
+    /** Stops the loop. Any thread may call this, and the first exit status wins. */
     public void stop(int exitStatus) {
         status.complete(exitStatus);
         execute(() -> {});
     }
 
-    /** Until it is stopped. */
+    /** Runs the loop until it is stopped, and returns the exit status. */
     public int run() throws InterruptedException {
         while (!status.isDone()) {
             Runnable input = inputs.poll(timers.nextDeadlineNanos() - now(), TimeUnit.NANOSECONDS);
@@ -63,7 +66,7 @@ public final class Loop implements Executor {
         return System.nanoTime() - originNanos;
     }
 
-    /** Of a time of the timers, in the machine's zone. */
+    /** Formats a time of the timers' clock in the machine's time zone. */
     public String date(long nanos) {
         return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(ZonedDateTime.now(ZoneId.systemDefault())
                 .minusNanos(now() - nanos)

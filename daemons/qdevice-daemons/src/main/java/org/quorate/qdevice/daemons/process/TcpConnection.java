@@ -20,23 +20,23 @@ import org.quorate.qdevice.daemons.certificates.MessageStream;
 import org.quorate.qdevice.daemons.certificates.Tls;
 
 /**
- * A {@link Connection} of a {@link Loop}, with a virtual thread for each direction. The reader waits until its message is handled, so it holds one
- * message at most, and never reads past the start of TLS.
+ * A {@link Connection} that belongs to a {@link Loop}, with one virtual thread for each direction. The reader waits
+ * until its message has been handled, so it holds at most one message and never reads past the start of TLS.
  */
 public final class TcpConnection implements Connection {
     private static final byte[] START_TLS = new byte[0];
     private static final int MAX_UNSENT_BYTES = 64 * 1024;
 
-    /** What a message in the queue costs beside its own bytes. */
+    /** The overhead of a queued message, in bytes. */
     private static final int QUEUED_BYTES = 48;
 
-    /** Gives the connected socket; may wait. */
+    /** Supplies the connected socket. It may block. */
     @FunctionalInterface
     public interface Opening {
         Socket open() throws IOException;
     }
 
-    /** Lays TLS over it. */
+    /** Wraps the socket in TLS. */
     @FunctionalInterface
     public interface Securing {
         SSLSocket secure(Socket socket) throws IOException;
@@ -51,7 +51,7 @@ public final class TcpConnection implements Connection {
     private volatile Optional<X509Certificate> peer = Optional.empty();
     private volatile boolean hasSentCertificate;
 
-    // the loop's
+    // These fields are confined to the loop's thread.
     private @Nullable Receiver receiver;
     private @Nullable Thread writer;
     private boolean hasTls;
@@ -127,13 +127,13 @@ public final class TcpConnection implements Connection {
         });
     }
 
-    /** Any thread may. */
+    /** Queues a message. Any thread may call this. */
     @Override
     public void send(byte[] message) {
-        // one that is left out stays in the count, so that none behind it is sent
+        // A dropped message stays in the count, so that no later message is sent.
         if (unsentBytes.get() > MAX_UNSENT_BYTES) {
             unsentBytes.set(Integer.MAX_VALUE);
-            end("It does not read what is sent to it");
+            end("The peer does not read the messages sent to it");
         } else {
             unsentBytes.addAndGet(message.length + QUEUED_BYTES);
             unsent.add(message);
@@ -163,7 +163,7 @@ public final class TcpConnection implements Connection {
     @Override
     public void close() {
         receiver = null;
-        // that ends whatever a virtual thread waits for, also on a socket
+        // The interrupt ends any wait of a virtual thread, even on a socket.
         Objects.requireNonNull(writer).interrupt();
     }
 }

@@ -26,14 +26,21 @@ import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.LineLog;
 import org.quorate.qdevice.SettingText;
 
-/** Where corosync-qdevice-tool and corosync-qnetd-tool ask: one line, one answer (spec 80 §9). */
+/**
+ * The control socket that corosync-qdevice-tool and corosync-qnetd-tool query. Each request is one line and gets one
+ * answer (spec 80 §9).
+ */
 public final class ToolSocket implements Closeable {
     private static final int PATIENCE_SECONDS = 10;
 
-    /** Answers on the loop's thread. */
+    /** Answers commands on the loop's thread. */
     @FunctionalInterface
     public interface Commands {
-        /** @return nothing for a command that it does not know */
+        /**
+         * Answers one command.
+         *
+         * @return the answer, or an empty result for an unknown command
+         */
         Optional<String> answer(String command, boolean verbose, String cluster);
     }
 
@@ -68,7 +75,7 @@ public final class ToolSocket implements Closeable {
                 closeLater(tool);
                 serve(tool);
             } catch (IOException e) {
-                log.log(Level.DEBUG, "A tool got no answer: " + e);
+                log.log(Level.DEBUG, "Can't answer a request on the local socket: " + e);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             }
         }
@@ -113,7 +120,7 @@ public final class ToolSocket implements Closeable {
                 .orElse("Error\nUnknown command '" + words.getFirst() + "'\n");
     }
 
-    /** The tool's end. */
+    /** Sends a request as a tool and returns the answer. */
     public static String ask(Path socket, String line) throws IOException {
         try (SocketChannel daemon = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             closeLater(daemon);
@@ -124,7 +131,7 @@ public final class ToolSocket implements Closeable {
         }
     }
 
-    /** Such a channel has no timeout of its own. */
+    /** Closes the channel after the timeout, because such a channel has no timeout of its own. */
     private static void closeLater(SocketChannel channel) {
         CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS).execute(() -> {
             try {

@@ -1,4 +1,4 @@
-/** What both daemons are made of: a loop, a log, connections, the socket for their tools. */
+/** Provides what both daemons share: the event loop, the log, connections and the control socket. */
 @NullMarked
 package org.quorate.qdevice.daemons.process;
 

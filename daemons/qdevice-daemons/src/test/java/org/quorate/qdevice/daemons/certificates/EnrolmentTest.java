@@ -49,7 +49,7 @@ class EnrolmentTest {
             NodeStore node = new NodeStore(new NssStore(work.resolve("node")));
             assertThatThrownBy(() -> Enrolment.redeem(
                             new QnetdInvitation("lab", server.address, "0".repeat(64), invitation.secret()), node))
-                    .hasMessageContaining("of another authority");
+                    .hasMessageContaining("issued by another CA");
             Enrolment.redeem(invitation, node);
 
             Tls member = node.store().open(OWN, false);
@@ -71,7 +71,7 @@ class EnrolmentTest {
                     server,
                     member,
                     new Enrolment("lab", "", node.store().certutil(new byte[0], "-R", "-k", OWN, "-s", "CN=other")),
-                    "more than the name");
+                    "must contain only the cluster name");
             assertRefused(
                     server,
                     member,
@@ -79,7 +79,7 @@ class EnrolmentTest {
                             "lab",
                             "",
                             node.store().certutil(new byte[0], "-R", "-k", OWN, "-s", "CN=lab", "-8", "other")),
-                    "more than the name");
+                    "must contain only the cluster name");
 
             shorten(authority, node.store(), OWN);
             AdvancedSettings advanced = AdvancedSettings.ofDevice();
@@ -102,7 +102,7 @@ class EnrolmentTest {
         }
     }
 
-    /** To one that has two of its twelve months left. */
+    /** Replaces the certificate with one that has two of its twelve months left. */
     private static void shorten(Authority authority, NssStore store, String nickname) throws IOException {
         byte[] old = authority
                 .store()
