@@ -1,4 +1,4 @@
-/** The tools that are compatible with corosync's, and the senders of SNMP traps and D-Bus signals. */
+/** Provides the tools that are compatible with corosync's, and the senders of SNMP traps and D-Bus signals. */
 module org.quorate.tools {
     requires transitive org.quorate.base;
     requires transitive org.quorate.config;

@@ -18,9 +18,12 @@ import org.quorate.host.StandardPaths;
 import org.quorate.tools.libqb.LibqbAccess;
 import org.quorate.tools.output.RecordedLog;
 
-/** corosync-blackbox (spec 50 §20): of our daemon the flight recorder, of corosync its own black box. */
+/**
+ * Implements corosync-blackbox (spec 50 §20). It prints the flight recorder of a Quorate daemon, or corosync's own
+ * black box.
+ */
 public final class Blackbox {
-    /** Where the original looks, whatever {@code state_dir} is. */
+    /** The directory in which corosync-blackbox looks, regardless of {@code state_dir}. */
     public static final Path USUAL_DIRECTORY = StandardPaths.COROSYNC_STATE;
 
     private static final List<String> TRIGGERS =
@@ -35,13 +38,21 @@ public final class Blackbox {
 
     private record Dump(Path file, FileTime written) {}
 
-    /** @param leftBehind where the daemon's files are if it does not answer; {@code null} if that is not known */
+    /**
+     * Creates the tool.
+     *
+     * @param leftBehind the directory of the daemon's files, for use if the daemon does not answer; {@code null} if it
+     *     is unknown
+     */
     public Blackbox(ToolEnvironment environment, @Nullable Path leftBehind) {
         this.environment = environment;
         this.leftBehind = leftBehind;
     }
 
-    /** Returns the exit status. Like the original it passes over arguments, but for {@code -h}. */
+    /**
+     * Runs the tool and returns the exit status. Like corosync's script it ignores its arguments, except for
+     * {@code -h}.
+     */
     public int run(List<String> arguments) {
         if (arguments.contains("-h")) {
             environment.out().print(HelpText.of("blackbox"));
@@ -68,7 +79,7 @@ public final class Blackbox {
             if (leftBehind == null) {
                 throw unreachable;
             }
-            // the original tries once for each key
+            // corosync's script tries once for each key.
             String line = "Failed to initialize the cmap API. Error "
                     + unreachable.status().csName() + '\n';
             environment.err().print(line.repeat(TRIGGERS.size()));
@@ -81,21 +92,24 @@ public final class Blackbox {
         }
     }
 
-    /** Either daemon may be behind these sockets: the file that appears tells which. */
+    /**
+     * Triggers a dump and returns its file. Either daemon may be behind these sockets, and the file that appears shows
+     * which.
+     */
     private Path trigger(MapRequests<ClusterAccessException> map)
             throws ClusterAccessException, IOException, InterruptedException {
         Path directory = Path.of(map.text("system.state_dir", USUAL_DIRECTORY.toString()));
         Dump before = newest(directory);
         long seconds = environment.clock().get().toEpochSecond();
         for (String key : TRIGGERS) {
-            // the same value again would be no change
+            // Setting the same value again would not count as a change.
             boolean same = map.text(key, "").equals(Long.toString(seconds));
             map.set(key, CmapValue.string(Long.toString(same ? seconds + 1 : seconds)));
         }
         long start = System.nanoTime();
         while (newest(directory).equals(before)) {
             if (System.nanoTime() - start > WRITING.toNanos()) {
-                environment.err().println("corosync-blackbox: the daemon has written nothing new to " + directory);
+                environment.err().println("corosync-blackbox: the daemon has not written a new dump to " + directory);
                 break;
             }
             Thread.sleep(PAUSE);
@@ -103,7 +117,10 @@ public final class Blackbox {
         return newest(directory).file();
     }
 
-    /** Where there is none, corosync's, so that it is missed in the original's words. */
+    /**
+     * Returns the newest dump. If there is none, it returns corosync's file name, so that the error message equals
+     * corosync's.
+     */
     private static Dump newest(Path directory) throws IOException {
         Dump newest = new Dump(directory.resolve(OF_COROSYNC), FileTime.fromMillis(0));
         if (!Files.isDirectory(directory)) {
@@ -111,7 +128,7 @@ public final class Blackbox {
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "{fdata,recording-*[0-9]}")) {
             for (Path file : files) {
-                // 0 for an old one that the daemon has just removed
+                // The time is 0 for an old file that the daemon has just deleted.
                 FileTime written = FileTime.fromMillis(file.toFile().lastModified());
                 if (written.compareTo(newest.written()) > 0) {
                     newest = new Dump(file, written);

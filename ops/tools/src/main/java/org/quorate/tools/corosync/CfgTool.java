@@ -12,7 +12,7 @@ import org.quorate.daemon.control.LinkStatus;
 import org.quorate.tools.output.JsonDocument;
 import org.quorate.tools.output.LinkText;
 
-/** corosync-cfgtool (spec 50 §14), with {@code --json} besides. */
+/** Implements corosync-cfgtool (spec 50 §14), and adds {@code --json}. */
 public final class CfgTool {
     private static final String LETTERS = "i:snbrRLk:a:hHFJ";
     private static final Map<String, Character> LONG = Map.ofEntries(
@@ -52,7 +52,7 @@ public final class CfgTool {
         for (GetOpt.Option option : options.options()) {
             switch (option.letter()) {
                 case 'i' -> {
-                    // accepted and without effect, as in the original
+                    // As in corosync, this option is accepted and has no effect.
                 }
                 case 'r' -> action = 'h';
                 case 'b' -> brief = true;
@@ -82,7 +82,7 @@ public final class CfgTool {
                 return 0;
             }
             default -> {
-                // says nothing before it is connected
+                // The other actions print nothing before connecting.
             }
         }
         try (ClusterAccess access = environment
@@ -128,7 +128,7 @@ public final class CfgTool {
         }
     }
 
-    /** What the file says and the running node does not do yet; the original leaves it to its log, if it says anything. */
+    /** Prints the settings of the file that the running node has not applied yet. corosync at most logs them. */
     private void tellWhatIsPending(ClusterAccess access) throws ClusterAccessException {
         for (CmapValue pending : access.cmapList(ClusterAccess.CmapMap.ICMAP, ConfigurationReload.PENDING)
                 .values()) {
@@ -167,7 +167,7 @@ public final class CfgTool {
         List<String> addresses = new ArrayList<>();
         for (LinkStatus.Link link : access.nodeStatus(nodeId).links()) {
             String address = local ? link.localAddress() : link.remoteAddress();
-            // here the original prints no scope
+            // corosync-cfgtool prints no scope here.
             addresses.add(address.replaceFirst("%.*", ""));
         }
         environment.out().println(String.join(" ", addresses));

@@ -22,7 +22,7 @@ import org.quorate.host.ByteNames;
 import org.quorate.tools.libqb.LibqbAccess;
 import org.quorate.tools.output.JsonDocument;
 
-/** corosync-cmapctl (spec 50 §16), with {@code --json} besides. */
+/** Implements corosync-cmapctl (spec 50 §16), and adds {@code --json}. */
 public final class CmapCtl {
     private static final String LETTERS = "m:hgsdDqbJtTp:C:";
     private static final String CLEAR = "stats.clear.";
@@ -38,7 +38,11 @@ public final class CmapCtl {
     private boolean binary;
     private boolean json;
 
-    /** @param libqb for tracking and for clearing statistics */
+    /**
+     * Creates the tool.
+     *
+     * @param libqb the connector for tracking keys and for clearing statistics
+     */
     public CmapCtl(ToolEnvironment environment, LibqbAccess.Connector libqb) {
         this.libqb = libqb;
         this.environment = environment;
@@ -143,13 +147,13 @@ public final class CmapCtl {
                 }
             }
         } catch (IOException unreadable) {
-            // no failure to the original
+            // corosync-cmapctl does not treat this as a failure.
             environment.err().println("Couldn't open file.: " + Keygen.reason(unreadable));
         }
         return 0;
     }
 
-    /** One line of a file of settings. */
+    /** Applies one line of a settings file. */
     private int apply(ClusterAccess access, List<String> words) throws ClusterAccessException {
         String key = words.getFirst();
         if (key.startsWith("^^")) {
@@ -201,7 +205,7 @@ public final class CmapCtl {
         String name = quiet ? "" : key + " (";
         String type = value.type().word() + ")";
         if (value.type() == CmapType.BINARY) {
-            // the lone "bin)" of the quiet form is the original's
+            // The quiet form prints a lone "bin)", as corosync-cmapctl does.
             environment.out().println(name + type + (binary ? " = " + printable(value) : ""));
         } else {
             environment.out().println(quiet ? value.text() : name + type + " = " + value.text());
@@ -255,7 +259,7 @@ public final class CmapCtl {
         }
     }
 
-    /** Of the file with the name, or of standard input; at most one more than a value may have. */
+    /** Reads the named file, or standard input for "-". It reads at most one byte more than a value may have. */
     private static byte[] bytes(String name) throws IOException {
         try (InputStream input = name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
             return input.readNBytes(CmapValue.MAX_BYTES + 1);
@@ -285,7 +289,7 @@ public final class CmapCtl {
         }
     }
 
-    /** As strtoll reads it: what follows the digits is ignored. */
+    /** Parses an integer like strtoll, which ignores everything after the digits. */
     private static @Nullable CmapValue integer(CmapType type, String text) {
         Matcher digits = LEADING_INTEGER.matcher(text);
         if (!digits.matches()) {

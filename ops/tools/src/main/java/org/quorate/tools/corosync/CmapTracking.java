@@ -14,13 +14,13 @@ import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.tools.libqb.LibqbAccess;
 
 /**
- * {@code corosync-cmapctl -t} and {@code -T} (spec 50 §16).
+ * Implements {@code corosync-cmapctl -t} and {@code -T} (spec 50 §16).
  *
- * @param printer of a key's line
- * @param labelled whether the kind of the change goes before the line
+ * @param printer prints the line for a key
+ * @param labelled whether each line starts with the kind of change
  */
 record CmapTracking(ToolEnvironment environment, BiConsumer<String, CmapValue> printer, boolean labelled) {
-    /** Prints changes until the user or the daemon ends it; returns the exit status. */
+    /** Prints changes until the user quits or the daemon exits, and returns the exit status. */
     int run(LibqbAccess access, CmapMap which, List<String> keys, boolean prefix) throws ClusterAccessException {
         CompletableFuture<Optional<String>> complaint = new CompletableFuture<>();
         MapRequests<ClusterAccessException> map = access.watch(

@@ -9,7 +9,7 @@ import org.quorate.client.oneshot.GroupEntry;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.tools.libqb.LibqbAccess;
 
-/** corosync-cpgtool (spec 50 §17). */
+/** Implements corosync-cpgtool (spec 50 §17). */
 public final class CpgTool {
     private static final int COLUMN = 10;
 
@@ -19,7 +19,7 @@ public final class CpgTool {
     private boolean escaped = true;
     private boolean namesOnly;
 
-    /** Asks the daemon. */
+    /** Queries the daemon for its groups. */
     @FunctionalInterface
     interface Groups {
         List<GroupEntry> list(boolean namesOnly) throws ClusterAccessException;
@@ -122,7 +122,7 @@ public final class CpgTool {
             } else if (each >= 0x20 && each < 0x7F) {
                 text.append((char) each);
             } else {
-                // the original extends the sign
+                // corosync-cpgtool sign-extends the byte.
                 text.append(each < 0 ? "\\xFFFFFF" : "\\x")
                         .append(HexFormat.of().withUpperCase().toHexDigits(each));
             }

@@ -7,17 +7,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.Spelling;
 
-/** Command lines as GNU getopt_long reads them: options may be joined, and may stand behind other words. */
+/** Parses command lines like GNU getopt_long. Short options may be combined, and options may follow operands. */
 public final class GetOpt {
     private final List<Option> options = new ArrayList<>();
     private final List<String> operands = new ArrayList<>();
 
     /**
-     * @param letter of the option; a long option has that of its short form
+     * A parsed option.
+     *
+     * @param letter the option's letter; a long option has that of its short form
      */
     public record Option(char letter, String argument) {}
 
-    /** A wrong command line, in getopt's words. */
+    /** Thrown for an invalid command line, with getopt's message. */
     public static final class Unusable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -27,8 +29,10 @@ public final class GetOpt {
     }
 
     /**
-     * @param letters short options, a colon after those with an argument
-     * @param longOptions names to letters
+     * Parses the arguments.
+     *
+     * @param letters the short options, with a colon after those that take an argument
+     * @param longOptions maps long option names to letters
      */
     public GetOpt(String program, String letters, Map<String, Character> longOptions, List<String> arguments)
             throws Unusable {
@@ -52,7 +56,7 @@ public final class GetOpt {
         return index + 1 < arguments.size() ? arguments.get(index + 1) : null;
     }
 
-    /** Returns how many more words were used. */
+    /** Parses a long option, and returns the number of additional arguments that it consumed. */
     private int longOption(
             String program, String letters, Map<String, Character> names, String word, @Nullable String following)
             throws Unusable {
@@ -78,7 +82,10 @@ public final class GetOpt {
         return 1;
     }
 
-    /** The tool's, and those that choose the daemon, which are taken out before. */
+    /**
+     * Returns the options to suggest: the tool's own, and those that select the daemon, which are removed before
+     * parsing.
+     */
     private static List<String> candidates(Map<String, Character> names) {
         return Stream.concat(names.keySet().stream(), Stream.of("node", "socket", "dir", "help"))
                 .map(name -> "--" + name)
@@ -121,7 +128,7 @@ public final class GetOpt {
         return operands;
     }
 
-    /** A whole decimal number as strtoll reads it, in range; else {@code null}. */
+    /** Parses a complete decimal number like strtoll. Returns {@code null} if it is malformed or out of range. */
     static @Nullable Long number(String text, long min, long max) {
         try {
             long value = Long.parseLong(text.stripLeading());

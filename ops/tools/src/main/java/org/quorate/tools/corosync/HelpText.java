@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The usage texts, exactly as the originals print them. */
+/** Loads the usage texts, which are exactly those that corosync's tools print. */
 public final class HelpText {
     private HelpText() {}
 

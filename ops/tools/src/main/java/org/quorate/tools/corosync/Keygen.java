@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Set;
 import org.quorate.config.host.DefaultPaths;
 
-/** corosync-keygen (spec 50 §18): writes an authkey of random bytes, mode 0400. */
+/** Implements corosync-keygen (spec 50 §18), which writes an authkey of random bytes with mode 0400. */
 public final class Keygen {
-    /** Size of a key unless asked otherwise. */
+    /** The default size of a key, in bytes. */
     public static final int DEFAULT_BYTES = 256;
 
     private static final int MIN_BYTES = 128;
@@ -67,7 +67,7 @@ public final class Keygen {
                     return 0;
                 }
                 default -> {
-                    // -l has had no effect for years
+                    // The option -l has had no effect for years.
                 }
             }
         }
@@ -103,13 +103,16 @@ public final class Keygen {
         try (InputStream random = Files.newInputStream(Path.of(source))) {
             byte[] key = random.readNBytes(size);
             if (key.length < size) {
-                throw new IOException("it ends after " + key.length + " bytes");
+                throw new IOException("end of file after only " + key.length + " bytes");
             }
             return key;
         }
     }
 
-    /** Complete and readable by its owner only before it has its name: a daemon never reads half a key. */
+    /**
+     * Writes the key atomically. The file is complete and readable only by its owner before it gets its name, so a
+     * daemon never reads a partial key.
+     */
     public static void write(Path file, byte[] key) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         Path unfinished = Files.createTempFile(directory == null ? Path.of("/") : directory, ".authkey", null);
@@ -128,7 +131,7 @@ public final class Keygen {
         }
     }
 
-    /** In the words of strerror. */
+    /** Returns the reason for a failure as strerror would word it. */
     static String reason(IOException failure) {
         return switch (failure) {
             case NoSuchFileException missing -> "No such file or directory";

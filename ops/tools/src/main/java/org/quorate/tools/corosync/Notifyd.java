@@ -31,7 +31,7 @@ import org.quorate.tools.notify.NoticeSource;
 import org.quorate.tools.notify.SystemBus;
 import org.quorate.tools.notify.TrapSender;
 
-/** corosync-notifyd (spec 50 §19). */
+/** Implements corosync-notifyd (spec 50 §19). */
 public final class Notifyd {
     private final ToolEnvironment environment;
     private final LibqbAccess.Connector connector;
@@ -53,7 +53,9 @@ public final class Notifyd {
         return HelpText.of("notifyd");
     }
 
-    /** Returns the exit status; in the foreground after a signal or the end of the daemon. */
+    /**
+     * Runs the tool and returns the exit status. In the foreground, it returns after a signal or when the daemon exits.
+     */
     public int run(List<String> arguments) {
         if (!accept(arguments)) {
             environment.err().print(usage());
@@ -110,7 +112,7 @@ public final class Notifyd {
         }
     }
 
-    /** Returns what went wrong. */
+    /** Starts sending notifications, and returns the error message if that fails. */
     private Optional<String> start(BiConsumer<Level, String> log, SystemBus bus) throws IOException {
         if (!logged && !traps && !signals) {
             return Optional.of("no event type enabled, see corosync-notifyd -h, exiting.");
@@ -120,7 +122,7 @@ public final class Notifyd {
         }
         NoticeOutputs outputs = new NoticeOutputs(log);
         if (logged) {
-            outputs.add("a line", notice -> log.accept(Level.NOTICE, notice.text()));
+            outputs.add("log line", notice -> log.accept(Level.NOTICE, notice.text()));
         }
         if (traps) {
             outputs.add("SNMP trap", new TrapSender(trapDestination, community)::send);
@@ -162,14 +164,14 @@ public final class Notifyd {
         }
     }
 
-    /** A virtual machine cannot fork: this process's command line is run again, with {@code -f}. */
+    /** Runs this process's command line again with {@code -f}, because a JVM cannot fork. */
     private static void startInBackground() throws IOException {
         String line = new String(Files.readAllBytes(Path.of("/proc/self/cmdline")), StandardCharsets.UTF_8);
         List<String> words = new ArrayList<>(List.of(line.split("\0", -1)));
         words.removeLast();
         int name = words.indexOf("notifyd");
         if (name < 0) {
-            throw new IOException("only 'quorate notifyd' can go into the background; use -f");
+            throw new IOException("only 'quorate notifyd' can run in the background; use -f to run in the foreground");
         }
         words.add(name + 1, "-f");
         words.addFirst("setsid");

@@ -13,9 +13,9 @@ import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.tools.output.JsonDocument;
 import org.quorate.tools.output.QuorumText;
 
-/** corosync-quorumtool (spec 50 §15), with {@code --json} besides. */
+/** Implements corosync-quorumtool (spec 50 §15), and adds {@code --json}. */
 public final class QuorumTool {
-    /** Exit status of a status command on a node that is not quorate. */
+    /** The exit status of a status command on a node that is not quorate. */
     public static final int NOT_QUORATE = 2;
 
     private static final String LETTERS = "VaHslmfe:v:hin:o:pJ";
@@ -65,7 +65,7 @@ public final class QuorumTool {
         };
     }
 
-    /** What is wrong with the option, or {@code null}. */
+    /** Applies an option. Returns an error message, or {@code null} if the option is valid. */
     private @Nullable String accept(GetOpt.Option option) {
         switch (option.letter()) {
             case 'J' -> json = true;
@@ -168,7 +168,7 @@ public final class QuorumTool {
         return 0;
     }
 
-    /** Ends only with the daemon. */
+    /** Prints every quorum change until the daemon exits. */
     private int monitor(ClusterAccess access) throws ClusterAccessException {
         BlockingQueue<QuorumStatus> changes = new ArrayBlockingQueue<>(1024);
         access.quorumTrack(changes::offer);
@@ -181,7 +181,7 @@ public final class QuorumTool {
                 return 1;
             }
             if (change == null) {
-                // still there?
+                // This checks that the daemon is still running.
                 access.info();
                 continue;
             }

@@ -9,10 +9,10 @@ import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.tools.output.QuorumText;
 
 /**
- * What a tool is given instead of the process it runs in.
+ * The environment of a tool, which replaces direct access to the process.
  *
- * @param connector reaches the daemon
- * @param names for nodes that have none in the node list
+ * @param connector connects to the daemon
+ * @param names resolves names for nodes that have none in the node list
  */
 public record ToolEnvironment(
         PrintStream out,
@@ -20,17 +20,22 @@ public record ToolEnvironment(
         Connector connector,
         Supplier<ZonedDateTime> clock,
         QuorumText.NodeNames names) {
-    /** In which state is told, or that it is unknown, also by a daemon that hangs. */
+    /**
+     * The timeout for status queries. Within it, a tool reports the state or that it is unknown, even if the daemon
+     * hangs.
+     */
     public static final Duration STATE_BUDGET = Duration.ofSeconds(1);
 
-    /** For actions in which other nodes take part. */
+    /** The timeout for actions in which other nodes take part. */
     public static final Duration ACTION_BUDGET = Duration.ofSeconds(12);
 
     /** Opens a connection to the daemon. */
     @FunctionalInterface
     public interface Connector {
         /**
-         * @param budget for connecting and for each call
+         * Connects to the daemon.
+         *
+         * @param budget the timeout for connecting and for each call
          */
         ClusterAccess connect(Duration budget) throws ClusterAccessException;
     }

@@ -28,8 +28,8 @@ import org.quorate.services.report.VoteSummary;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
- * {@link ClusterAccess} by the sockets of corosync's libraries: to corosync itself, and to our daemon for the users of the section {@code
- * uidgid}. A service is connected to when it is first needed.
+ * Implements {@link ClusterAccess} over libqb's sockets. It is used with corosync itself, and with Quorate's daemon for
+ * the users in the {@code uidgid} section. The connection to each service is opened on first use.
  */
 public final class LibqbAccess implements ClusterAccess {
     private static final Failures<ClusterAccessException> FAILURES = new Failures<>() {
@@ -49,7 +49,7 @@ public final class LibqbAccess implements ClusterAccess {
     private final OneShotClient<ClusterAccessException> client;
     private volatile @Nullable ClusterAccessException trackingEnd;
 
-    /** Finds the daemon when it is wanted. */
+    /** Connects to the daemon on demand. */
     @FunctionalInterface
     public interface Connector {
         LibqbAccess connect(Duration budget) throws ClusterAccessException;
@@ -59,17 +59,20 @@ public final class LibqbAccess implements ClusterAccess {
         client = new OneShotClient<>(directory, budget, FAILURES);
     }
 
-    /** To the daemon that the machine's C programs find. */
+    /** Connects to the daemon that C programs on this machine connect to. */
     public static LibqbAccess connect(Duration budget) throws ClusterAccessException {
         return new LibqbAccess(null, budget).connected();
     }
 
-    /** To the daemon with these {@code --client-sockets}. */
+    /** Connects to the daemon with this {@code --client-sockets} directory. */
     public static LibqbAccess connect(Path directory, Duration budget) throws ClusterAccessException {
         return new LibqbAccess(directory, budget).connected();
     }
 
-    /** False if the machine surely has no such daemon; much quicker than a try, for which native calls have to be linked. */
+    /**
+     * Returns false if it is certain that no such daemon is running. This is much faster than a connection attempt,
+     * which has to link native functions.
+     */
     public static boolean mayBeServed() {
         return OneShotClient.mayBeServed();
     }
@@ -87,13 +90,16 @@ public final class LibqbAccess implements ClusterAccess {
         return map == CmapMap.STATS ? MapRequests.Which.STATISTICS : MapRequests.Which.CONFIGURATION;
     }
 
-    /** The map over a new connection, whose thread tells of the keys that are tracked with it, and of its end. */
+    /**
+     * Returns the map on a new connection, whose thread reports changes to the tracked keys and finally the end of the
+     * connection.
+     */
     public MapRequests<ClusterAccessException> watch(
             CmapMap which, Cmap.Tracker tracker, Consumer<ClusterAccessException> ended) throws ClusterAccessException {
         return client.watchMap(which(which), tracker, ended);
     }
 
-    /** Tells whether the node is quorate, now and with every report of the provider. */
+    /** Reports whether the node is quorate, now and with every notification from the quorum provider. */
     public void watchQuorate(Consumer<Boolean> listener, Consumer<ClusterAccessException> ended)
             throws ClusterAccessException {
         client.watchQuorum(view -> listener.accept(view.quorate()), ended);
@@ -103,17 +109,20 @@ public final class LibqbAccess implements ClusterAccess {
         return client.nodes().localId();
     }
 
-    /** Numeric, in the order of the links. */
+    /** Returns a node's numeric addresses in link order. */
     public List<String> addresses(int nodeId) throws ClusterAccessException {
         return client.nodes().addresses(nodeId);
     }
 
-    /** All groups of the cluster, in the daemon's order. */
+    /** Returns all groups of the cluster, in the daemon's order. */
     public List<GroupEntry> groups(boolean namesOnly) throws ClusterAccessException {
         return client.groups(namesOnly);
     }
 
-    /** These sockets tell neither product nor file. Fails once a tracking has ended, which has no other way to say so. */
+    /**
+     * Returns the daemon's identity without the product or the configuration file, which these sockets do not report.
+     * It throws once a subscription has ended, because that has no other way to report its end.
+     */
     @Override
     public DaemonInfo info() throws ClusterAccessException {
         ClusterAccessException end = trackingEnd;
@@ -249,10 +258,10 @@ public final class LibqbAccess implements ClusterAccess {
         throw onlyByControlSocket("a simulated fault");
     }
 
-    /** Refused: by these sockets groups are joined by the client's reconnecting sessions. */
+    /** Always throws, because over these sockets only the client's reconnecting sessions join groups. */
     @Override
     public CpgConnection joinGroup(byte[] group, int pid, CpgListener listener) throws ClusterAccessException {
-        throw onlyByControlSocket("a tool that joins a group");
+        throw onlyByControlSocket("joining a group");
     }
 
     private static ClusterAccessException onlyByControlSocket(String what) {

@@ -13,7 +13,10 @@ import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.LinkStatus;
 import org.quorate.ipc.message.NodeStatusResponse;
 
-/** The configured nodes with their names, addresses and links, put together from the node list and the service cfg (spec 40 §14). */
+/**
+ * Assembles the configured nodes with their names, addresses and links from the node list and the cfg service (spec 40
+ * §14).
+ */
 final class RemoteNodes {
     private static final String ID = "nodeid";
     private static final String KNET = "knet";
@@ -22,7 +25,7 @@ final class RemoteNodes {
     private final MapRequests<ClusterAccessException> configuration;
     private final SortedMap<String, CmapValue> list;
 
-    /** What the keys of each node begin with. */
+    /** The cmap key prefix of each node, by node ID. */
     private final SortedMap<Integer, String> prefixes = new TreeMap<>(Integer::compareUnsigned);
 
     private final int localId;
@@ -44,7 +47,7 @@ final class RemoteNodes {
         return localId;
     }
 
-    /** In the order of the links; none of a node that the daemon does not know. */
+    /** Returns a node's addresses in link order, or an empty list if the daemon does not know the node. */
     List<String> addresses(int nodeId) throws ClusterAccessException {
         return cfg.addresses(nodeId);
     }
@@ -69,7 +72,7 @@ final class RemoteNodes {
             List<LinkStatus.Link> links = new ArrayList<>();
             for (int number = 0; number < status.links().size(); number++) {
                 NodeStatusResponse.LinkState state = status.links().get(number);
-                // to itself a node has only one link, but an end of each
+                // A node has only one link to itself, but it has an address on every link.
                 if (state.enabled() || setting(id, "ring" + number + "_addr") != null) {
                     String here = links.size() < own.size() ? own.get(links.size()) : "";
                     links.add(
@@ -97,7 +100,10 @@ final class RemoteNodes {
                 latency);
     }
 
-    /** Without knet the daemon gives the other end as the source (spec 50 §14). */
+    /**
+     * Describes a link of a transport other than knet, for which the daemon reports the peer's address as the source
+     * (spec 50 §14).
+     */
     private static LinkStatus.Link plainLink(int number, NodeStatusResponse.LinkState state, String here) {
         return new LinkStatus.Link(
                 number, state.enabled(), state.connected(), false, state.mtu(), "", here, state.source(), -1);

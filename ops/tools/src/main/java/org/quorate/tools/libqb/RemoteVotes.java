@@ -10,7 +10,7 @@ import org.quorate.ipc.message.VotequorumMessages;
 import org.quorate.services.votequorum.NodeState;
 import org.quorate.services.votequorum.VotequorumInfo;
 
-/** The daemon's service votequorum (spec 40 §13). */
+/** Queries the daemon's votequorum service (spec 40 §13). */
 record RemoteVotes(VoteRequests<ClusterAccessException> requests) {
     static final String PROVIDER = "corosync_votequorum";
 

@@ -3,7 +3,10 @@ package org.quorate.tools.notify;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The messages of D-Bus that a sender of signals needs, little-endian, with strings and unsigned numbers as arguments. */
+/**
+ * Encodes the D-Bus messages that a sender of signals needs. They are little-endian, with strings and unsigned numbers
+ * as arguments.
+ */
 final class BusMessage {
     private static final int METHOD_CALL = 1;
     private static final int SIGNAL = 4;
@@ -21,7 +24,7 @@ final class BusMessage {
 
     private BusMessage() {}
 
-    /** What every connection has to begin with. */
+    /** Returns the Hello call with which every connection must start. */
     static byte[] hello(int serial) {
         BusMessage fields = fields("/org/freedesktop/DBus", BUS, "Hello");
         fields.field(DESTINATION, "s").string(BUS);
@@ -42,7 +45,7 @@ final class BusMessage {
                         client.nodeId(),
                         client.client(),
                         client.state());
-            // the original has no name of their own for these
+            // corosync-notifyd has no separate signal name for link changes.
             case Notice.OfLink link ->
                 signal(
                         serial,
@@ -80,7 +83,7 @@ final class BusMessage {
         return fields;
     }
 
-    /** Fields and body both begin at a multiple of 8, so they are aligned as they were alone. */
+    /** Assembles a message. The fields and the body both start at a multiple of 8, so they keep their alignment. */
     private static byte[] whole(int type, int serial, BusMessage fields, BusMessage body) {
         BusMessage message = new BusMessage();
         message.bytes.writeBytes(new byte[] {'l', (byte) type, 0, PROTOCOL});

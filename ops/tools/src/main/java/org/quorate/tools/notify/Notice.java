@@ -1,11 +1,15 @@
 package org.quorate.tools.notify;
 
-/** Something that happened in the cluster. Ids are unsigned; states are the words that are sent. */
+/** A cluster event that corosync-notifyd reports. IDs are unsigned, and states are the words that are sent. */
 public sealed interface Notice {
-    /** The line of the log. */
+    /** Returns the log line. */
     String text();
 
-    /** @param state {@code joined} or {@code left} */
+    /**
+     * A node joined or left.
+     *
+     * @param state {@code joined} or {@code left}
+     */
     record OfMember(String name, int nodeId, String address, String state) implements Notice {
         @Override
         public String text() {

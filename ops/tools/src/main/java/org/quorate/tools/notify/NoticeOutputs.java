@@ -8,13 +8,16 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.quorate.base.log.Level;
 
-/** Everywhere that notices go. An output that fails is logged once, holds up no other, and is tried again with the next notice. */
+/**
+ * Sends notifications to all configured outputs. An output that fails is logged once, does not block the others, and is
+ * tried again with the next notification.
+ */
 public final class NoticeOutputs {
     private final BiConsumer<Level, String> log;
     private final Map<String, Output> outputs = new LinkedHashMap<>();
     private final Set<String> failing = new HashSet<>();
 
-    /** One way out. */
+    /** One destination for notifications. */
     @FunctionalInterface
     public interface Output {
         void send(Notice notice) throws IOException;
@@ -24,7 +27,11 @@ public final class NoticeOutputs {
         this.log = log;
     }
 
-    /** @param what it sends, for the log */
+    /**
+     * Adds an output.
+     *
+     * @param what a description of what it sends, for the log
+     */
     public void add(String what, Output output) {
         outputs.put(what, output);
     }

@@ -14,7 +14,7 @@ import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.tools.libqb.LibqbAccess;
 
-/** Makes notices of the daemon's events, and tells them one at a time. */
+/** Turns the daemon's events into notifications, and delivers them one at a time. */
 public final class NoticeSource {
     private static final Pattern MEMBER = Pattern.compile("runtime\\.members\\.(\\d{1,10})\\.status");
     private static final Pattern LAST_ADDRESS = Pattern.compile(".*ip\\((.*)\\).*");
@@ -30,14 +30,19 @@ public final class NoticeSource {
     private final Consumer<String> ended;
     private final MapRequests<ClusterAccessException> statistics;
 
-    /** Statistics tell of new values only key by key. */
+    /**
+     * The tracking handles of the link keys. The statistics map reports changed values only for individually tracked
+     * keys.
+     */
     private final Map<String, Long> trackedLinks = new HashMap<>();
 
     private boolean quorate;
 
     /**
-     * @param names of numeric addresses
-     * @param ended gets the line that says why no more notices come
+     * Creates the source.
+     *
+     * @param names resolves numeric addresses to names
+     * @param ended receives the log line that says why the notifications have ended
      */
     public NoticeSource(
             LibqbAccess access,
@@ -55,7 +60,7 @@ public final class NoticeSource {
         statistics = access.watch(CmapMap.STATS, this::onChange, end -> end("cmap", end));
     }
 
-    /** Nothing that happens after this is missed. Notices end when the access is closed. */
+    /** Starts tracking. No later event is missed. The notifications end when the access is closed. */
     public synchronized void start() throws ClusterAccessException {
         access.watch(CmapMap.ICMAP, this::onChange, end -> end("cmap", end))
                 .track("runtime.members.", true, Cmap.Event.ADDED, Cmap.Event.MODIFIED);

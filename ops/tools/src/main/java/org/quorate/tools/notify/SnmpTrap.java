@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 
-/** A notice as an SNMPv2c trap of COROSYNC-MIB, in the basic encoding rules of ASN.1. */
+/** Encodes a notification as an SNMPv2c trap of COROSYNC-MIB, in the basic encoding rules of ASN.1. */
 final class SnmpTrap {
     private static final int INTEGER = 0x02;
     private static final int OCTETS = 0x04;
@@ -17,13 +17,13 @@ final class SnmpTrap {
     private static final int TRAP = 0xA7;
     private static final int VERSION_2C = 1;
 
-    /** 1.3.6.1.2.1.1.3.0 */
+    /** The OID 1.3.6.1.2.1.1.3.0. */
     private static final byte[] UP_TIME = HexFormat.of().parseHex("2b06010201010300");
 
-    /** 1.3.6.1.6.3.1.1.4.1.0 */
+    /** The OID 1.3.6.1.6.3.1.1.4.1.0. */
     private static final byte[] TRAP_ID = HexFormat.of().parseHex("2b060106030101040100");
 
-    /** 1.3.6.1.4.1.35488 */
+    /** The OID 1.3.6.1.4.1.35488. */
     private static final byte[] ENTERPRISE = HexFormat.of().parseHex("2b06010401829520");
 
     private static final int NODE_TRAP = 1;
@@ -41,7 +41,7 @@ final class SnmpTrap {
 
     private SnmpTrap() {}
 
-    /** The datagram; {@code null} for what has no trap. */
+    /** Returns the datagram, or {@code null} for a notification that has no trap. */
     static byte @Nullable [] encode(Notice notice, String community, int requestId, long epochSeconds) {
         byte[] variables = switch (notice) {
             case Notice.OfMember member ->
@@ -70,7 +70,7 @@ final class SnmpTrap {
         if (variables == null) {
             return null;
         }
-        // the time of day where the time since the start belongs, as the original has it
+        // As in corosync-notifyd, the uptime field holds the time of day.
         byte[] time = element(SEQUENCE, element(OBJECT_ID, UP_TIME), number(TIME_TICKS, epochSeconds));
         byte[] noError = number(INTEGER, 0);
         return element(

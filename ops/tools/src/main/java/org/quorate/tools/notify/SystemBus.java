@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.process.Accounts;
 
-/** Sends notices as signals of D-Bus. Connects when there is one to send, and so again after a restart of the bus. */
+/** Sends notifications as D-Bus signals. It connects on demand, and therefore reconnects after a restart of the bus. */
 public final class SystemBus implements Closeable {
     private static final String DEFAULT_ADDRESS = "unix:path=/run/dbus/system_bus_socket";
     private static final Pattern SOCKET =
             Pattern.compile("(?:^|;)unix:(?:[^;]*,)?path=((?:[-\\w/.*]|%(?!00)\\p{XDigit}{2})+)(?:$|[,;])");
 
-    /** A bus that hangs must not keep notices from the log for long. */
+    /** The timeout for the bus. A bus that hangs must not delay the logging of notifications for long. */
     private static final int PATIENCE_MILLIS = 5000;
 
     private final String address;
@@ -30,7 +30,11 @@ public final class SystemBus implements Closeable {
     private @Nullable SocketChannel connection;
     private int serial;
 
-    /** @param address as in {@code DBUS_SYSTEM_BUS_ADDRESS}; {@code null} for the usual one */
+    /**
+     * Creates a sender.
+     *
+     * @param address an address as in {@code DBUS_SYSTEM_BUS_ADDRESS}, or {@code null} for the default
+     */
     public SystemBus(@Nullable String address) {
         this.address = address == null ? DEFAULT_ADDRESS : address;
     }
@@ -45,7 +49,7 @@ public final class SystemBus implements Closeable {
         }
     }
 
-    /** Nothing that the bus says matters, but for its end. */
+    /** Returns whether the connection is still open. Everything that the bus sends is discarded. */
     private boolean isAlive(SocketChannel channel) {
         try {
             int length;
@@ -68,13 +72,13 @@ public final class SystemBus implements Closeable {
         connection = channel;
         channel.configureBlocking(false);
         if (!channel.connect(UnixDomainSocketAddress.of(URLDecoder.decode(socket.group(1), StandardCharsets.UTF_8)))) {
-            throw new IOException("the bus takes no connections");
+            throw new IOException("the bus does not accept connections");
         }
         String user = HexFormat.of().formatHex(ascii(Integer.toUnsignedString(Accounts.effectiveUser())));
         write(channel, ascii("\0AUTH EXTERNAL " + user + "\r\n"));
         String answer = readLine(channel);
         if (!answer.startsWith("OK ")) {
-            throw new IOException("the bus does not admit this user: " + answer);
+            throw new IOException("the bus denies access to this user: " + answer);
         }
         write(channel, ascii("BEGIN\r\n"));
         write(channel, BusMessage.hello(++serial));
@@ -86,7 +90,7 @@ public final class SystemBus implements Closeable {
         while (received.position() == 0 || received.get(received.position() - 1) != '\n') {
             await(channel, SelectionKey.OP_READ);
             if (!received.hasRemaining() || channel.read(received) < 0) {
-                throw new IOException("what listens there does not answer as a bus does");
+                throw new IOException("the socket does not speak the D-Bus protocol");
             }
         }
         return StandardCharsets.US_ASCII.decode(received.flip()).toString().strip();

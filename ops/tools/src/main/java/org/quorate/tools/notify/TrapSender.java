@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.net.NameResolver;
 
-/** Sends notices to whoever collects SNMP traps, by UDP. */
+/** Sends notifications as SNMP traps over UDP. */
 public final class TrapSender {
     private static final Pattern DESTINATION = Pattern.compile("(?:udp6?:)?(\\[[^]]+]|[^:\\[]+)(?::(\\d{1,5}))?");
     private static final int TRAP_PORT = 162;
@@ -21,7 +21,11 @@ public final class TrapSender {
     private final String community;
     private int lastRequest;
 
-    /** @throws IllegalArgumentException if the destination is none; the message is for the user */
+    /**
+     * Creates a sender.
+     *
+     * @throws IllegalArgumentException if the destination is invalid; the message is meant for the user
+     */
     public TrapSender(String destination, String community) {
         boolean bareIpv6 = destination.contains(":") && IpAddress.parse(destination) != null;
         Matcher parts = DESTINATION.matcher(bareIpv6 ? '[' + destination + ']' : destination);
@@ -31,12 +35,13 @@ public final class TrapSender {
         host = parts.group(1);
         port = parts.group(2) == null ? TRAP_PORT : Integer.parseInt(parts.group(2));
         if (port < 1 || port > MAX_PORT) {
-            throw new IllegalArgumentException("the port of '" + destination + "' is not 1 to " + MAX_PORT);
+            throw new IllegalArgumentException(
+                    "the port of '" + destination + "' is not in the range 1 to " + MAX_PORT);
         }
         this.community = community;
     }
 
-    /** The name is looked up each time: the name service may not be there yet when the machine starts. */
+    /** Sends a trap. The host name is resolved each time, because the name service may not be available yet at boot. */
     public void send(Notice notice) throws IOException {
         byte[] trap =
                 SnmpTrap.encode(notice, community, ++lastRequest, Instant.now().getEpochSecond());

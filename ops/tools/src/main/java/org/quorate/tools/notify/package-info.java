@@ -1,4 +1,6 @@
-/** What corosync-notifyd tells, and where to: the log, SNMP traps, signals of D-Bus (spec 50 §19). */
+/**
+ * Defines the notifications of corosync-notifyd and their outputs: the log, SNMP traps and D-Bus signals (spec 50 §19).
+ */
 @NullMarked
 package org.quorate.tools.notify;
 

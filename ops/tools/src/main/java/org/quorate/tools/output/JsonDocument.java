@@ -7,9 +7,11 @@ import org.quorate.daemon.control.LinkStatus;
 import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.daemon.control.StatusJson;
 
-/** What {@code --json} prints: one object, its schema named and versioned (docs/reference/json.md). */
+/** Builds the output of {@code --json}: one object with a named and versioned schema (docs/reference/json.md). */
 public final class JsonDocument {
-    /** Raised when a member changes its meaning or goes away; new members do not raise it. */
+    /**
+     * The schema version. It is incremented when a member changes its meaning or is removed, but not for new members.
+     */
     private static final int VERSION = 1;
 
     private JsonDocument() {}
@@ -27,7 +29,7 @@ public final class JsonDocument {
                 "quorate.cmap-entry", JsonNodeFactory.instance.objectNode().put("key", key), StatusJson.toJson(value));
     }
 
-    /** A document with nothing but its head. */
+    /** Returns a document that has only the schema and the version. */
     public static ObjectNode begin(String schema) {
         return JsonNodeFactory.instance.objectNode().put("schema", schema).put("version", VERSION);
     }

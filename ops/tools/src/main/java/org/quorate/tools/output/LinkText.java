@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.daemon.control.LinkStatus;
 
-/** The text of corosync-cfgtool (spec 50 §14). */
+/** Formats the output of corosync-cfgtool (spec 50 §14). */
 public final class LinkText {
     private LinkText() {}
 
-    /** What {@code -s} prints, or {@code -s -b}. */
+    /** Returns the output of {@code -s}, or of {@code -s -b}. */
     public static String status(LinkStatus status, boolean brief) {
         StringBuilder text = header(status);
         LinkStatus.Node pattern = linksShown(status);
@@ -37,7 +37,7 @@ public final class LinkText {
         return text.toString();
     }
 
-    /** What {@code -n} prints: nodes that cannot be reached are left out, as the original does. */
+    /** Returns the output of {@code -n}. Unreachable nodes are omitted, as in corosync. */
     public static String nodes(LinkStatus status) {
         StringBuilder text = header(status);
         for (LinkStatus.Node node : status.nodes()) {
@@ -75,7 +75,7 @@ public final class LinkText {
         text.append(" mtu: ").append(link.mtu()).append('\n');
     }
 
-    /** This end of a link of knet; without knet the original knows only the other. */
+    /** Returns the local address of a knet link. For other transports, corosync knows only the peer's address. */
     private static String shownAddress(LinkStatus.Link link) {
         return link.protocol().isEmpty() ? link.remoteAddress() : link.localAddress();
     }
@@ -89,7 +89,7 @@ public final class LinkText {
                 .append('\n');
     }
 
-    /** The links printed are those of the last other node, or of the local one when it is alone (spec 50 §14). */
+    /** Returns the node whose links are printed: the last other node, or the local one if it is alone (spec 50 §14). */
     private static LinkStatus.@Nullable Node linksShown(LinkStatus status) {
         List<LinkStatus.Node> nodes = status.nodes();
         for (int i = nodes.size() - 1; i >= 0; i--) {

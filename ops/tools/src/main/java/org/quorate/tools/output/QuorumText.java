@@ -10,12 +10,12 @@ import org.quorate.base.IpAddress;
 import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.services.report.QuorumtoolReport;
 
-/** The text of corosync-quorumtool (spec 50 §15) about what the control socket answers. */
+/** Formats a quorum status as corosync-quorumtool does (spec 50 §15). */
 public final class QuorumText {
     private final Style style;
     private final NodeNames names;
 
-    /** Rows of the membership table. */
+    /** The sort order of the membership table. */
     public enum Order {
         ADDRESS,
         NAME,
@@ -23,12 +23,12 @@ public final class QuorumText {
     }
 
     /**
-     * What the options choose.
+     * The display options.
      *
-     * @param addresses {@code -i}: numbers instead of names
-     * @param allAddresses {@code -a}: the other links' addresses too
-     * @param deviceColumn {@code -p}: also without a quorum device
-     * @param hexadecimal {@code -H}
+     * @param addresses {@code -i}: show addresses instead of names
+     * @param allAddresses {@code -a}: also show the addresses of the other links
+     * @param deviceColumn {@code -p}: show the Qdevice column even without a quorum device
+     * @param hexadecimal {@code -H}: show node IDs in hexadecimal
      */
     public record Style(
             boolean addresses, boolean allAddresses, boolean deviceColumn, boolean hexadecimal, Order order) {
@@ -38,7 +38,7 @@ public final class QuorumText {
     /** Finds a name for a node that has none in the node list. */
     @FunctionalInterface
     public interface NodeNames {
-        /** The name of the numeric address, or the address itself. */
+        /** Returns the name for a numeric address, or the address itself if it has none. */
         String nameOf(String address);
     }
 
@@ -47,7 +47,7 @@ public final class QuorumText {
         this.names = names;
     }
 
-    /** What {@code -s} prints, with votequorum. */
+    /** Returns the output of {@code -s}, which requires votequorum. */
     public String status(QuorumStatus status, ZonedDateTime now) {
         if (status.votes() == null) {
             throw new IllegalArgumentException("no votes without a quorum provider");
@@ -55,7 +55,7 @@ public final class QuorumText {
         return report(status, ctime(now)).text();
     }
 
-    /** What {@code -l} prints: the table, an empty line before it. */
+    /** Returns the output of {@code -l}: an empty line and the table. */
     public String membership(QuorumStatus status) {
         return report(status, "").membership();
     }
@@ -82,7 +82,7 @@ public final class QuorumText {
         return new QuorumtoolReport.Row(member.nodeId(), member.votes(), qdevice, name(member));
     }
 
-    /** As C's ctime prints it. A formatter would load the data of locales first. */
+    /** Formats a time like C's ctime. A formatter would first have to load locale data. */
     private static String ctime(ZonedDateTime time) {
         return shortName(time.getDayOfWeek())
                 + ' '
@@ -132,7 +132,8 @@ public final class QuorumText {
             case NAME -> (a, b) -> name(a).compareTo(name(b));
             case ADDRESS -> (a, b) -> firstAddress(a).compareTo(firstAddress(b));
         };
-        // twice, for the lambdas of Comparator's own methods are in no archive and cost a tool's start milliseconds
+        // This sorts twice, because the lambdas in Comparator's own methods are not in the AOT cache and would add
+        // milliseconds to a tool's startup.
         rows.sort(byId);
         rows.sort(chosen);
         return rows;

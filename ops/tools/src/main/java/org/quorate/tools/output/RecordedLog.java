@@ -8,14 +8,17 @@ import java.util.Locale;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
 
-/** The log lines that a recording holds, with their times. It is not run again, so it may be of any release and lack its start. */
+/**
+ * Prints the log lines of a recording with their times. The recording is not replayed, so it may come from any release
+ * and may lack its start.
+ */
 public final class RecordedLog {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
 
     private RecordedLog() {}
 
-    /** For example {@code 1234 inputs in 61.2 s, from the start of the node on}. */
+    /** Returns a summary such as {@code 1234 inputs in 61.2 s, since the node started}. */
     public static String extent(Recording recording) {
         return String.format(
                 Locale.ROOT,
@@ -23,8 +26,8 @@ public final class RecordedLog {
                 recording.inputs(),
                 recording.durationNanos() / 1e9,
                 recording.hasStart()
-                        ? "from the start of the node on"
-                        : "the start of the node is not held any more, it can be shown but not run again");
+                        ? "since the node started"
+                        : "without the node's start, so it can be shown but not replayed");
     }
 
     public static void print(Recording recording, PrintStream out) throws DamagedRecordingException {

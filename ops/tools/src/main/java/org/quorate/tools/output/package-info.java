@@ -1,4 +1,4 @@
-/** The output that the compatible tools share with Quorate's own commands. */
+/** Formats the output that the compatible tools share with Quorate's own commands. */
 @NullMarked
 package org.quorate.tools.output;
 

@@ -14,7 +14,7 @@ import org.quorate.qdevice.daemons.certificates.SshSetup;
 import org.quorate.tools.corosync.GetOpt;
 import org.quorate.tools.corosync.HelpText;
 
-/** corosync-qnetd-certutil and corosync-qdevice-net-certutil (spec 80 §5.3, §5.4). */
+/** Implements corosync-qnetd-certutil and corosync-qdevice-net-certutil (spec 80 §5.3, §5.4). */
 final class Certutil {
     private static final int WRONG_USE = 2;
 

@@ -1,6 +1,6 @@
 package org.quorate.tools.qdevice;
 
-/** Ends a program with the original's words and status. */
+/** Makes a tool exit with the message and the status that corosync-qdevice's tools use. */
 final class Complaint extends Exception {
     final int status;
 

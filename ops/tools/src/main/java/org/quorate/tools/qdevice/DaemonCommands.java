@@ -21,7 +21,7 @@ import org.quorate.qdevice.wire.MessageKind;
 import org.quorate.qdevice.wire.TlsMode;
 import org.quorate.tools.corosync.GetOpt;
 
-/** The command lines of the two daemons (spec 80 §10.3). */
+/** Parses the command lines of corosync-qdevice and corosync-qnetd, and starts them (spec 80 §10.3). */
 final class DaemonCommands {
     private DaemonCommands() {}
 

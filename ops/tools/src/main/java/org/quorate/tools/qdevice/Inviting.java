@@ -18,7 +18,7 @@ import org.quorate.qdevice.device.ServerAddress;
 import org.quorate.tools.corosync.GetOpt;
 import org.quorate.tools.corosync.HelpText;
 
-/** {@code quorate qnetd invite}. The word alone is on the standard output, for scripts. */
+/** Implements {@code quorate qnetd invite}. Only the token goes to standard output, so that scripts can capture it. */
 final class Inviting {
     private static final int WRONG_USE = 64;
 
@@ -39,7 +39,7 @@ final class Inviting {
         Complaint.unless(
                 cluster.matches(QnetdInvitation.NAME),
                 WRONG_USE,
-                "quorate: give the cluster's name: up to 64 letters, digits, '.', '_' and '-'");
+                "quorate: specify the cluster name: up to 64 letters, digits, '.', '_' and '-'");
         long minutes = SettingText.number(
                 options.getOrDefault('m', "30"), 1, 7 * 24 * 60, "--minutes must be from 1 to 10080");
         String given = options.get('a');
@@ -47,7 +47,7 @@ final class Inviting {
         Complaint.unless(
                 host.matches(QnetdInvitation.HOST),
                 WRONG_USE,
-                "quorate: give the address or name at which the nodes reach this machine, with --address");
+                "quorate: use --address to specify the address or name at which the nodes reach this machine");
         ServerAddress server = new ServerAddress(host, DaemonCommands.port(options));
         Authority authority =
                 options.containsKey('d') ? new Authority(new NssStore(Path.of(options.get('d')))) : Authority.USUAL;
@@ -57,18 +57,18 @@ final class Inviting {
                 "quorate: " + authority.store().directory()
                         + " has no certificates that this user can read. As root, run 'systemctl enable --now corosync-qnetd' first");
         if (authority.allowSigning()) {
-            System.err.println("The server's group may write to "
-                    + authority.store().directory() + " from now on, so that it can sign.");
+            System.err.println("qnetd's group now has write access to "
+                    + authority.store().directory() + ", so that qnetd can sign certificates.");
         }
         if (Files.exists(authority.certificateOf(cluster))) {
-            System.err.println("A cluster '" + cluster
-                    + "' has a certificate already. Two clusters of one name cannot share a server.");
+            System.err.println("A cluster named '" + cluster
+                    + "' already has a certificate. Two clusters with the same name cannot share a qnetd.");
         }
         String word = authority
                 .invite(cluster, server, Instant.now().plus(Duration.ofMinutes(minutes)))
                 .word();
-        System.err.println("Good for one use and " + minutes
-                + " minutes. On a node, run 'pvecm qdevice setup --invite -' and paste this word:");
+        System.err.println("This single-use token is valid for " + minutes
+                + " minutes. On a node, run 'pvecm qdevice setup --invite -' and paste it:");
         System.out.println(word);
         return 0;
     }

@@ -11,16 +11,24 @@ import org.quorate.qdevice.daemons.process.DaemonLog;
 import org.quorate.tools.corosync.GetOpt;
 import org.quorate.tools.corosync.HelpText;
 
-/** The six programs of corosync-qdevice and corosync-qnetd, by their names without {@code corosync-}. */
+/**
+ * Runs the six programs of corosync-qdevice and corosync-qnetd, by their names without the prefix {@code corosync-}.
+ */
 public final class QdeviceCommands {
-    /** With what each is for. */
+    /** A short description of each program, by name. */
     public static final Map<String, String> PURPOSES = Map.of(
-            "qdevice", "the quorum device of a node",
-            "qnetd", "the server of quorum devices",
-            "qdevice-tool", "show or stop the quorum device",
-            "qnetd-tool", "show or stop the server of quorum devices",
-            "qdevice-net-certutil", "make a node's certificate store",
-            "qnetd-certutil", "make the server's certificate store, and sign");
+            "qdevice",
+            "run this node's QDevice daemon",
+            "qnetd",
+            "run qnetd, the QDevice server",
+            "qdevice-tool",
+            "show the status of the QDevice, or stop it",
+            "qnetd-tool",
+            "show the status of qnetd, or stop it",
+            "qdevice-net-certutil",
+            "create a node's QDevice certificate store",
+            "qnetd-certutil",
+            "create qnetd's CA and sign certificates");
 
     private QdeviceCommands() {}
 
@@ -58,14 +66,14 @@ public final class QdeviceCommands {
         return 1;
     }
 
-    /** The argument of each option that is given, in the order of their last use. */
+    /** Returns the argument of each option that was given, in the order of their last use. */
     static SequencedMap<Character, String> lastOfEach(GetOpt line) {
         SequencedMap<Character, String> options = new LinkedHashMap<>();
         line.options().forEach(option -> options.putLast(option.letter(), option.argument()));
         return options;
     }
 
-    /** The last of these options; {@code h} if there is none, or if that is given. */
+    /** Returns the last of these options that was given, or {@code h} if none was given or {@code -h} was. */
     static char action(SequencedMap<Character, String> options, String letters) {
         return options.containsKey('h')
                 ? 'h'

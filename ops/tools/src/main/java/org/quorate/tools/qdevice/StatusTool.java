@@ -9,7 +9,7 @@ import org.quorate.qdevice.AdvancedSettings;
 import org.quorate.qdevice.daemons.process.ToolSocket;
 import org.quorate.tools.corosync.GetOpt;
 
-/** corosync-qnetd-tool and corosync-qdevice-tool (spec 80 §10.1, §10.2). */
+/** Implements corosync-qnetd-tool and corosync-qdevice-tool (spec 80 §10.1, §10.2). */
 final class StatusTool {
     private static final int UNREACHABLE = 3;
     private static final int REFUSED = 4;

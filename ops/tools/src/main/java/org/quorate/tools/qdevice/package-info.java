@@ -1,4 +1,4 @@
-/** The programs of corosync-qdevice and corosync-qnetd, with their exact options and output. */
+/** Implements the programs of corosync-qdevice and corosync-qnetd, with their exact options and output. */
 @NullMarked
 package org.quorate.tools.qdevice;
 

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.StatusCode;
 import org.quorate.daemon.control.ClusterAccessException;
 
-/** corosync-keygen's texts and files (spec 50 §18). */
+/** Checks the texts and files of corosync-keygen (spec 50 §18). */
 final class KeygenTest {
     @TempDir
-    @SuppressWarnings("NullAway.Init") // set by JUnit
+    @SuppressWarnings("NullAway.Init") // JUnit sets this field.
     private Path directory;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -23,7 +23,7 @@ import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
-/** The three nodes of the recordings, 10.20.link.node, as one of them sees them. */
+/** Simulates the three nodes of the recordings, with addresses 10.20.link.node, as seen from one of them. */
 final class RecordedCluster implements ClusterAccess {
     private final int local;
     private final Map<Integer, Integer> votes = new TreeMap<>(Map.of(1, 1, 2, 1, 3, 1));
@@ -35,7 +35,9 @@ final class RecordedCluster implements ClusterAccess {
     private int expected = 3;
 
     /**
-     * @param deadLinks {@code node/link} as seen from the local node
+     * Creates the cluster.
+     *
+     * @param deadLinks the failed links as {@code node/link}, as seen from the local node
      */
     RecordedCluster(int local, Set<Integer> members, Set<String> deadLinks, long ring, boolean provider) {
         this.local = local;
@@ -136,7 +138,7 @@ final class RecordedCluster implements ClusterAccess {
         check(cmap.isReadOnly(key) ? StatusCode.ACCESS : cmap.delete(key));
     }
 
-    /** As standard input is not the test's, the recorded binary value is put here. */
+    /** Stores the recorded binary value directly, because the test does not control standard input. */
     void storeBinary(String key, byte[] bytes) {
         cmap.set(key, CmapValue.ofBytes(CmapType.BINARY, bytes));
     }

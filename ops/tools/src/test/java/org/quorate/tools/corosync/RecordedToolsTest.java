@@ -30,14 +30,17 @@ import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.tools.libqb.LibqbAccess;
 
 /**
- * The tools against what the originals printed in the same state of the cluster: standard output, standard error and exit
- * status of every recorded call, in the order of the recording.
+ * Compares the tools with what corosync's tools printed in the same cluster state. It checks standard output, standard
+ * error and the exit status of every recorded call, in the order of the recording.
  */
 final class RecordedToolsTest {
     private static final Pattern DATE = Pattern.compile("(?m)^Date: +(.*)$");
     private static final DateTimeFormatter CTIME = DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss yyyy", Locale.ROOT);
 
-    /** What takes a daemon or files, and is left to the module interop: trackings, settings from a file, clearing of statistics, dumps of a whole daemon. */
+    /**
+     * The calls that need a daemon or files and are left to the module interop: tracking, settings from a file,
+     * clearing statistics, and dumps of a whole daemon.
+     */
     private static final Set<String> OUT_OF_SCOPE = Set.of(
             "cmap-all",
             "cmap-all-b",
@@ -68,7 +71,7 @@ final class RecordedToolsTest {
         throw new ClusterAccessException(StatusCode.LIBRARY, "no daemon");
     };
 
-    /** One answer of a tool. */
+    /** The result of one run of a tool. */
     private record Outcome(String stdout, String stderr, int exit) {}
 
     @ParameterizedTest
@@ -97,7 +100,7 @@ final class RecordedToolsTest {
             RecordedCluster cluster = file.equals("tools-no-daemon") ? null : cluster(clusters, file, name, node);
             Outcome expected = new Outcome(
                     recorded.get("stdout").asText(),
-                    // the debug lines are those of libqb
+                    // The debug lines come from libqb.
                     recorded.get("stderr").asText().replaceAll("\\[debug].*\n", ""),
                     recorded.get("exit").asInt());
             assertThat(run(name, program, arguments(recorded), cluster, time(expected.stdout())))

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.daemon.control.LinkStatus;
 
-/** The text for the transports without knet, as corosync-cfgtool 3.1.7 prints it. */
+/** Checks the output for transports other than knet against corosync-cfgtool 3.1.7. */
 class LinkTextTest {
     private static final LinkStatus STATUS =
             new LinkStatus(1, "udpu", List.of(node(1, "10.77.0.1"), node(2, "10.77.0.2")));
