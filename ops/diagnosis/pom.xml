@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-diagnosis</artifactId>
   <name>Quorate diagnosis</name>
-  <description>What is wrong with a cluster, and what to do: facts, checks, history.</description>
+  <description>Diagnoses a cluster: collects facts, runs checks, and builds the event log.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>

@@ -1,4 +1,4 @@
-/** What is wrong with a cluster, and what to do: facts, checks, history. */
+/** Diagnoses a cluster: collects facts from its nodes, runs checks on them, and builds the event log. */
 module org.quorate.diagnosis {
     requires transitive org.quorate.base;
     requires org.quorate.host;

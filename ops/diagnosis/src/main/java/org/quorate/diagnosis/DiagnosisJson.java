@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.history.Story;
 
-/** The documents {@code quorate.doctor} and {@code quorate.history} (docs/reference/json.md). */
+/** Builds the JSON documents {@code quorate.doctor} and {@code quorate.history} (docs/reference/json.md). */
 public final class DiagnosisJson {
     private DiagnosisJson() {}
 
@@ -33,7 +33,11 @@ public final class DiagnosisJson {
         }
     }
 
-    /** @param missing ids of the nodes whose part is not known */
+    /**
+     * Builds the {@code quorate.history} document.
+     *
+     * @param missing the ids of the nodes whose events could not be read
+     */
     public static ObjectNode history(List<Story.Entry> entries, List<Long> missing) {
         ObjectNode json = begin("quorate.history");
         ArrayNode all = json.putArray("entries");

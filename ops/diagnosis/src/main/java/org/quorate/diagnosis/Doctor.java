@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.Answer;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.diagnosis.finding.Check;
 import org.quorate.diagnosis.finding.Examination;
@@ -35,12 +36,17 @@ public final class Doctor {
 
     private Doctor() {}
 
-    /** In the order in which they run. */
+    /** Returns all checks in the order in which they run. */
     public static List<Check> checks() {
         return Found.ALL;
     }
 
-    /** @param everyNodeMustAnswer else a node that cannot be asked is only listed as unknown */
+    /**
+     * Runs all checks and returns their findings.
+     *
+     * @param everyNodeMustAnswer whether a node that cannot be queried is a finding; otherwise it is only listed as
+     *     unknown
+     */
     public static Report examine(ClusterFacts cluster, boolean everyNodeMustAnswer) {
         Examination exam = new Examination(cluster, everyNodeMustAnswer, ZoneId.systemDefault());
         List<String> unknown = unknown(cluster);
@@ -49,7 +55,7 @@ public final class Doctor {
             try {
                 exam.run(check);
             } catch (RuntimeException e) {
-                // facts of another node may be anything, and the other checks may still help
+                // Another node can send arbitrary facts. If they break one check, the other checks are still useful.
                 unknown.add(Words.printable("the check " + check.code() + " has failed: " + e));
                 isComplete = false;
             }
@@ -71,13 +77,26 @@ public final class Doctor {
         for (Answer answer : cluster.answers()) {
             String node = cluster.title(answer.id());
             if (answer.facts() == null) {
-                lines.add("how " + node + " sees itself: " + answer.failure());
+                lines.add("the state of " + node + ": " + answer.failure());
             } else {
-                answer.facts().unknown().forEach((what, why) -> lines.add(what + " of " + node + ": " + why));
+                answer.facts().unknown().forEach((what, why) -> lines.add(label(what) + " of " + node + ": " + why));
             }
         }
         lines.replaceAll(Words::printable);
         return lines;
+    }
+
+    /** Returns the text for a key of {@link NodeFacts#unknown}. Nodes exchange these keys, so the keys cannot be reworded. */
+    private static String label(String key) {
+        return switch (key) {
+            case NodeFacts.RING -> "the corosync state";
+            case NodeFacts.COUNTERS -> "the corosync statistics";
+            case NodeFacts.CLIENTS -> "the corosync clients";
+            case NodeFacts.QDISCS -> "the qdiscs";
+            case NodeFacts.HISTORY -> "the event log";
+            case NodeFacts.PROGRAMS -> "the processes";
+            default -> key;
+        };
     }
 
     private static List<Check> find() {

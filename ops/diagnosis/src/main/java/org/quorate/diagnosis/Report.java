@@ -4,17 +4,17 @@ import java.util.List;
 import org.quorate.diagnosis.finding.Finding;
 
 /**
- * What the doctor says.
+ * The result of a run of all checks.
  *
- * @param findings failures and warnings, the most urgent first
- * @param notes what is worth knowing, and not wrong
- * @param unknown what could not be found out, a sentence each
+ * @param findings the failures and warnings, most urgent first
+ * @param notes the findings that are only informational
+ * @param unknown one line for each thing that could not be determined
  */
 public record Report(Status status, List<Finding> findings, List<Finding> notes, List<String> unknown) {
-    /** Of the whole. */
+    /** The overall health of the cluster. */
     public enum Status {
         WELL,
-        /** No finding, but the asking node could not look at all of itself. */
+        /** There is no finding, but some facts about the local node could not be collected. */
         UNKNOWN,
         WARNING,
         FAILURE

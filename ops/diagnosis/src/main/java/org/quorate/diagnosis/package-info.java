@@ -1,4 +1,4 @@
-/** The doctor: runs every check over the facts of a cluster. */
+/** Runs every check over the facts of a cluster, for {@code quorate doctor} and the dashboard. */
 @NullMarked
 package org.quorate.diagnosis;
 

@@ -13,19 +13,19 @@ import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Unit;
 
 /**
- * What a cluster's timeouts have to bear.
+ * The measured delays that a cluster's timeouts must tolerate.
  *
- * @param roundTrip the longest between two nodes, in microseconds; {@code null} if none could be measured
- * @param stall the longest time in which an engine was not scheduled, in ms; {@code null} if none is known
- * @param silent the nodes that have not told what they measure
- * @param hasWatchdog whether a watchdog resets some node that is without quorum for too long
+ * @param roundTrip the longest round trip between two nodes, in microseconds; {@code null} if none could be measured
+ * @param stall the longest time for which corosync was not scheduled, in ms; {@code null} if no stall is known
+ * @param silent the nodes that have not reported their measurements
+ * @param hasWatchdog whether any node runs a watchdog that resets it after too long without quorum
  */
 public record Measurements(
         @Nullable Peak roundTrip, @Nullable Peak stall, List<String> silent, boolean hasWatchdog) {
-    /** A weekly backup is the commonest cause of stalls. */
+    /** How far back stalls count. It is a week because a weekly backup is the most common cause of stalls. */
     public static final Duration STALLS_WITHIN = Duration.ofDays(7);
 
-    /** The highest of its kind, and where it was. */
+    /** The highest measured value, and the node or link on which it was measured. */
     public record Peak(long amount, String where) {}
 
     public static Measurements of(ClusterFacts cluster) {
@@ -44,7 +44,10 @@ public record Measurements(
                                 .isPresent()));
     }
 
-    /** By echo requests, as the doctor takes them; where these are filtered, by knet's pings, which include the engines' time. */
+    /**
+     * Returns a node's round-trip times from ICMP pings. Where ICMP is filtered, it uses knet's pings, which include
+     * the processing time of both daemons.
+     */
     private static Stream<Peak> roundTrips(Node node, ClusterFacts cluster) {
         BiFunction<Integer, Long, String> where =
                 (link, to) -> "link " + link + " from " + node + " to " + cluster.title(to);
@@ -72,7 +75,7 @@ public record Measurements(
                 .map(ms -> new Peak(ms, node.toString()));
     }
 
-    /** 0 stands for what has not been measured. */
+    /** Returns the highest peak, ignoring an amount of 0, which means that nothing was measured. */
     private static @Nullable Peak highest(Stream<Peak> all) {
         return all.filter(peak -> peak.amount() > 0)
                 .max(Comparator.comparingLong(Peak::amount))

@@ -7,11 +7,12 @@ import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Timeouts;
 
 /**
- * The timeouts that a cluster should have.
+ * The recommended timeouts for a cluster.
  *
- * @param neededTokenMs the least that bears what was measured; without a round trip, what the number of nodes alone needs
- * @param advised {@code now} if nothing is to be changed
- * @param lines for the section {@code totem}; none if nothing is to be changed
+ * @param neededTokenMs the shortest token timeout that tolerates the measured delays; if no round trip was measured,
+ *     the timeout that the number of nodes alone requires
+ * @param advised the recommended timeouts; equal to {@code now} if no change is needed
+ * @param lines the lines to put into the {@code totem} section; empty if no change is needed
  */
 public record TimeoutAdvice(
         Verdict verdict,
@@ -20,28 +21,34 @@ public record TimeoutAdvice(
         long neededTokenMs,
         Timeouts advised,
         List<String> lines) {
-    /** With the usual consensus timeout, the longest whose failover stays within the watchdog's limit. */
+    /**
+     * The longest token timeout whose failover time stays within the watchdog's limit, given the default consensus
+     * timeout.
+     */
     private static final long WATCHDOG_TOKEN_MS = Timeouts.WATCHDOG_LIMIT_MS * 10 / 22 / 1000 * 1000;
 
-    /** The default of two nodes. Less gains little, and an unmeasured stall costs a node. */
+    /**
+     * The default token timeout of a two-node cluster. A shorter one gains little, and a stall that was not measured
+     * would evict a node.
+     */
     private static final long USUAL_TOKEN_MS = 3000;
 
-    /** How the present timeouts fit. */
+    /** The assessment of the current timeouts. */
     public enum Verdict {
         FITS,
-        /** Healthy nodes may be given up. */
+        /** Healthy nodes may be evicted. */
         TOO_SHORT,
-        /** A watchdog may reset healthy nodes before the new ring is there. */
+        /** A watchdog may reset healthy nodes before the new membership has formed. */
         TOO_LONG,
-        /** What is needed is more than the watchdog allows. */
+        /** The required token timeout is longer than the watchdog allows. */
         NONE_FITS,
-        /** No round trip could be measured, and the number of nodes alone speaks for no change. */
+        /** No round trip could be measured, and the number of nodes alone requires no change. */
         UNKNOWN
     }
 
     public static TimeoutAdvice of(Settings settings, Measurements measured) {
         Timeouts now = Timeouts.of(settings);
-        // half as much again, for the next stall may be longer
+        // The next stall may be longer, so add a margin of 50 %.
         long stallMs = amount(measured.stall()) * 3 / 2;
         long needed = Math.max(Timeouts.neededTokenMs(now.nodes(), amount(measured.roundTrip())), stallMs);
         long most = measured.hasWatchdog() ? WATCHDOG_TOKEN_MS : Long.MAX_VALUE;
@@ -75,7 +82,7 @@ public record TimeoutAdvice(
         return new TimeoutAdvice(verdict, measured, now, needed, advised, List.copyOf(lines));
     }
 
-    /** The shortest timeouts that bear what was measured. */
+    /** Returns the shortest timeouts that tolerate the measured delays. */
     public Timeouts shortest() {
         return withToken(now, roundedUp(neededTokenMs));
     }

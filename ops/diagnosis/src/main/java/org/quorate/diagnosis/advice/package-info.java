@@ -1,4 +1,4 @@
-/** Settings that fit what was measured. */
+/** Recommends timeouts from measured round trips and stalls. */
 @NullMarked
 package org.quorate.diagnosis.advice;
 

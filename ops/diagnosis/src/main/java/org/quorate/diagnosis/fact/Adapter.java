@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A network interface that has an address or could have the ring's.
+ * A network interface that has a link's address or could be given one.
  *
- * @param up switched on
- * @param addresses numeric, with the lengths of their prefixes
- * @param guests ports of virtual machines and containers, if it is a bridge
- * @param shaper {@code tbf}, {@code htb} or {@code netem} if such a queue is its root, else empty; gathered only while a link is bad
+ * @param up whether it is administratively up
+ * @param addresses its numeric addresses, each with its prefix length
+ * @param guests the ports of VMs and containers, if it is a bridge
+ * @param shaper {@code tbf}, {@code htb} or {@code netem} if that is its root qdisc, otherwise empty; collected only
+ *     while a link is faulty
  */
 public record Adapter(
         String name,

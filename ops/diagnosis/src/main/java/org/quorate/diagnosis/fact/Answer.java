@@ -3,11 +3,11 @@ package org.quorate.diagnosis.fact;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of asking a listed node.
+ * The result of querying one node of the node list.
  *
- * @param facts {@code null} if it has not answered
- * @param address at which it has answered, else its first; from the asker's own node list
+ * @param facts the node's facts; {@code null} if it did not answer
+ * @param address the address at which it answered, otherwise its first address; always taken from the local node list
  * @param failure why there are no facts
- * @param skewMs by how much its clock is surely ahead of the asker's; negative: behind
+ * @param skewMs the minimum amount by which its clock is ahead of the local clock; negative if it is behind
  */
 public record Answer(long id, String name, @Nullable NodeFacts facts, String address, String failure, long skewMs) {}

@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one node has found out at one moment.
+ * The facts that one node has collected about the cluster at one moment.
  *
- * @param own the node that has asked
- * @param answers of every node in its list, itself too, ascending
- * @param practice {@code null} for real machines; for a cluster of {@code quorate up} what its commands need behind them: {@code --dir DIR}
- *     with a blank in front, or nothing
+ * @param own the local node, which ran the queries
+ * @param answers the result for every node in its node list, including itself, sorted by id
+ * @param practice {@code null} for real machines; for a local cluster ({@code quorate up}), the suffix that its
+ *     commands need: {@code --dir DIR} with a leading space, or an empty string
  */
 public record ClusterFacts(
         Node own, List<Answer> answers, @Nullable String practice) {
@@ -25,7 +25,7 @@ public record ClusterFacts(
         return id == 0 ? name : name + " (node " + id + ')';
     }
 
-    /** Those that have answered, ascending. */
+    /** Returns the nodes that answered, sorted by id. */
     public List<Node> nodes() {
         List<Node> nodes = new ArrayList<>();
         for (Answer answer : answers) {
@@ -40,17 +40,20 @@ public record ClusterFacts(
         return answers.stream().filter(each -> each.id() == id).findFirst();
     }
 
-    /** If it has answered. */
+    /** Returns the node with this id, if it answered. */
     public Optional<Node> node(long id) {
         return nodes().stream().filter(each -> each.id() == id).findFirst();
     }
 
-    /** Such as {@code pve2 (node 2)}, also of a node that is not listed. */
+    /** Returns a display name such as {@code pve2 (node 2)}, or {@code node 2} if the node is not listed. */
     public String title(long id) {
         return answer(id).map(each -> title(id, each.name())).orElse("node " + id);
     }
 
-    /** The ring that counts: one with quorum, else that with most votes. Every node that asks finds the same. */
+    /**
+     * Returns the main partition: one with quorum, otherwise the one with the most votes. The choice is the same on
+     * every node.
+     */
     public Optional<Ring> mainRing() {
         return Stream.concat(Stream.of(own), nodes().stream())
                 .flatMap(node -> Stream.ofNullable(node.facts().ring()))
@@ -64,12 +67,12 @@ public record ClusterFacts(
                                 ring.members().isEmpty() ? 0 : -ring.members().getFirst()));
     }
 
-    /** Whether the node is in the {@linkplain #mainRing ring that counts}. */
+    /** Returns whether the node is in the {@linkplain #mainRing main partition}. */
     public boolean isIn(long id) {
         return mainRing().filter(ring -> ring.members().contains(id)).isPresent();
     }
 
-    /** By the asker's clock, since 1970. */
+    /** Returns the time of collection by the local clock, in ms since the epoch. */
     public long nowMs() {
         return own.facts().takenMs();
     }

@@ -3,12 +3,14 @@ package org.quorate.diagnosis.fact;
 import java.util.Map;
 
 /**
- * corosync.conf as it is on the disk.
+ * The corosync.conf file on a node's disk.
  *
- * @param settings none if the file cannot be parsed
- * @param refusal why no engine starts with it here; empty if one does
- * @param resolved each address of the node list with the numeric one that it stands for here; empty text for none
- * @param keyFingerprint tells equal keys from others, and nothing else; empty if no key is used or it cannot be read
+ * @param settings its keys; empty if the file cannot be parsed
+ * @param refusal why corosync cannot start with it on this node; empty if it can
+ * @param resolved maps each address in the node list to the numeric address that it resolves to on this node, or to an
+ *     empty string if it does not resolve
+ * @param keyFingerprint a fingerprint that reveals only whether two authkeys are equal; empty if no key is used or it
+ *     cannot be read
  */
 public record Conf(
         String file,

@@ -1,9 +1,10 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * What is under a directory of state.
+ * The file system that holds a state directory.
  *
- * @param mount where that file system is mounted
- * @param syncMs for a small file to reach the disk, or until waiting was given up; -1 if it was not tried
+ * @param mount its mount point
+ * @param syncMs how long it took to write and sync a small file, or how long the probe waited before it timed out; -1
+ *     if this was not tried
  */
 public record Disk(String directory, String mount, long freeBytes, long totalBytes, boolean readOnly, long syncMs) {}

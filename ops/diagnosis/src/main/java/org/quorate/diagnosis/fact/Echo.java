@@ -1,16 +1,17 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * What became of ICMP echo requests to another node's address on a link. Kernels answer them, so a busy process changes nothing.
+ * The result of ICMP pings to another node's address on a link. The kernel answers them, so a busy process does not
+ * affect the result.
  *
- * @param medianUs of the round trips; 0 if none came back
- * @param spreadUs between their first and third quartile
- * @param claimedMtu of the local interface
- * @param passingMtu the largest of some usual packet sizes that came back; 0 if none did
+ * @param medianUs the median round-trip time; 0 if no reply arrived
+ * @param spreadUs the interquartile range of the round-trip times
+ * @param claimedMtu the MTU of the local interface
+ * @param passingMtu the largest of several common packet sizes that got a reply; 0 if none did
  */
 public record Echo(
         long node, int link, int sent, int answered, long medianUs, long spreadUs, int claimedMtu, int passingMtu) {
-    /** 0..1. */
+    /** Returns the fraction of pings that were lost, from 0 to 1. */
     public double loss() {
         return sent == 0 ? 0 : 1 - (double) answered / sent;
     }

@@ -3,14 +3,15 @@ package org.quorate.diagnosis.fact;
 import java.util.List;
 
 /**
- * Something that happened on a node.
+ * An event from a node's log.
  *
- * @param atMs by that node's clock, since 1970
- * @param node the other node, unsigned; 0 if it is about none
- * @param link -1 if it is about none
+ * @param atMs the time by that node's clock, in ms since the epoch
+ * @param node the unsigned id of the other node that is involved; 0 if there is none
+ * @param link the link number; -1 if no link is involved
  * @param amount see {@link Kind}
- * @param joined of a ring
- * @param cause of a ring: {@code start}, {@code join}, {@code leave}, {@code gone}, {@code silent}, {@code token-timeout}, {@code failure} (that another node has noticed) or {@code other}
+ * @param joined the nodes that joined, for a new ring
+ * @param cause why a new ring formed: {@code start}, {@code join}, {@code leave}, {@code gone} (a crash),
+ *     {@code silent} (an eviction), {@code token-timeout}, {@code failure} (detected by another node) or {@code other}
  * @param text see {@link Kind}
  */
 public record Event(
@@ -23,12 +24,12 @@ public record Event(
         List<Long> left,
         String cause,
         String text) {
-    /** Where nothing else is said, the text is the log's line. */
+    /** The type of an event. Unless stated otherwise, the event's text is the log line. */
     public enum Kind {
         STARTED,
-        /** In order. */
+        /** corosync exited cleanly. */
         STOPPED,
-        /** The text is its id. */
+        /** A new ring formed. The text is the ring id. */
         RING,
         QUORATE,
         NOT_QUORATE,
@@ -37,13 +38,13 @@ public record Event(
         /** The amount is the link's new data MTU. */
         MTU,
         RELOADED,
-        /** The amount is the ms for which the engine was not scheduled. */
+        /** The amount is the time for which corosync was not scheduled, in ms. */
         STALLED,
-        /** The amount is ms without the token. */
+        /** The amount is the time without the token, in ms. */
         TOKEN_LATE,
-        /** Every ten minutes, of Quorate alone: the amount is the mean rotation in ms. */
+        /** Only Quorate logs this, every ten minutes. The amount is the mean token rotation time, in ms. */
         TOKEN_TIMES,
-        /** Packets that could not be opened, or came from a wrong address. The text is their source. */
+        /** Packets could not be decrypted, or came from a wrong address. The text is their source address. */
         REJECTED,
         /** Any other warning or error. */
         PROBLEM

@@ -3,12 +3,13 @@ package org.quorate.diagnosis.fact;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One link to another node, as knet counts since the engine's start.
+ * The state of one link to another node, with knet's counters since corosync started.
  *
- * @param local numeric address
- * @param mtu data bytes of a packet
- * @param latencyUs running average of round trips, with the time that both engines take
- * @param heard of a link that is down: whether the other's pings arrive; {@code null} if there was no time to tell
+ * @param local the local numeric address
+ * @param mtu the data MTU, in bytes
+ * @param latencyUs the running average of the round-trip time, including the processing time of both daemons
+ * @param heard for a link that is down, whether the other node's pings arrive; {@code null} if there was no time to
+ *     find out
  */
 public record Link(
         long node,

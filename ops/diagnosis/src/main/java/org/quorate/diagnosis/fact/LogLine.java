@@ -1,8 +1,10 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * @param atMs since 1970
- * @param level such as {@code warning}
- * @param text without the subsystem's tag
+ * A line of corosync's log.
+ *
+ * @param atMs the time, in ms since the epoch
+ * @param level the log level, such as {@code warning}
+ * @param text the message without the subsystem tag
  */
 public record LogLine(long atMs, String level, String text) {}

@@ -1,8 +1,10 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * @param load average of a minute
- * @param governor of the first processor; empty without cpufreq
- * @param driver of cpufreq
+ * The CPUs, load and memory of a machine.
+ *
+ * @param load the one-minute load average
+ * @param governor the frequency governor of the first CPU; empty without cpufreq
+ * @param driver the cpufreq driver
  */
 public record Machine(int processors, double load, String governor, String driver, long availableKib) {}

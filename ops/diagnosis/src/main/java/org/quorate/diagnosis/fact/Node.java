@@ -1,8 +1,8 @@
 package org.quorate.diagnosis.fact;
 
-/** A node that has told its facts, under the id and name that the asker has for it. */
+/** A node that has reported its facts, with the id and name that it has in the local node list. */
 public record Node(long id, String name, NodeFacts facts) {
-    /** Such as {@code pve2 (node 2)}. */
+    /** Returns a display name such as {@code pve2 (node 2)}. */
     @Override
     public String toString() {
         return ClusterFacts.title(id, name);

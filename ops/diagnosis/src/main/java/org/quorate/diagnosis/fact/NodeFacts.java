@@ -7,21 +7,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node as it sees itself. It has no secret in it.
+ * The state of one node, as that node sees it. It contains no secrets.
  *
- * @param nodeId as the node believes, unsigned; 0 if it cannot tell
- * @param version of the Quorate that has gathered this
- * @param takenMs by the node's clock, since 1970
- * @param conf {@code null} if there is no corosync.conf, or it is unknown
- * @param ring {@code null} if no engine answers; if one is there, {@code unknown} has {@link #RING}
- * @param programs those of {@link Program#ENGINE} and {@link Program#FILES} that run
- * @param units those that systemd has; none without systemd
- * @param rules gathered only while a link is down or loses packets
- * @param tree {@code null} on a node without the cluster file system, or if it is unknown
- * @param device {@code null} without a quorum device
- * @param events the oldest first
- * @param log the last lines of the engine, the oldest first
- * @param unknown what could not be found out, with the reason
+ * @param nodeId the unsigned id that the node believes it has; 0 if it cannot determine it
+ * @param version the Quorate version that collected these facts
+ * @param takenMs the time of collection by the node's clock, in ms since the epoch
+ * @param conf {@code null} if there is no corosync.conf or it could not be read
+ * @param ring {@code null} if corosync does not answer; if it is running nevertheless, {@code unknown} contains
+ *     {@link #RING}
+ * @param programs those of {@link Program#ENGINE} and {@link Program#FILES} that are running
+ * @param units the cluster's systemd units; empty without systemd
+ * @param rules the suspect firewall rules, collected only while a link is down or loses packets
+ * @param tree {@code null} on a node without pmxcfs, or if its state is unknown
+ * @param device {@code null} without a QDevice
+ * @param events the logged events, oldest first
+ * @param log the last lines of corosync's log, oldest first
+ * @param unknown what could not be determined, with the reason. The keys must not change: nodes of other
+ *     releases match them, and they are the values of a metric label.
  */
 public record NodeFacts(
         long nodeId,
@@ -43,16 +45,19 @@ public record NodeFacts(
         List<LogLine> log,
         Map<String, String> unknown) {
     public static final String RING = "the engine's state";
+    public static final String COUNTERS = "the engine's counters";
+    public static final String CLIENTS = "the engine's clients";
+    public static final String QDISCS = "the queues";
     public static final String CONF = "corosync.conf";
     public static final String PROGRAMS = "processes";
     public static final String HISTORY = "the history";
     public static final String UNITS = "the services";
     public static final String TREE = "the cluster file system";
 
-    /** The reason for what has not answered. */
+    /** The reason that is given for a probe that timed out. */
     public static final String LATE = "no answer in time";
 
-    /** Of a node about which nothing could be found out. */
+    /** Returns the facts of a node about which nothing could be determined. */
     public static NodeFacts unknown(String host, long nowMs, String reason) {
         return new NodeFacts(
                 0,
@@ -75,12 +80,12 @@ public record NodeFacts(
                 Map.of(RING, reason, CONF, reason, PROGRAMS, reason));
     }
 
-    /** What the engine runs with; without one, what it would start with. */
+    /** Returns the running configuration or, if corosync is not running, the one that it would start with. */
     public Settings settings() {
         return ring != null ? ring.settings() : written();
     }
 
-    /** What corosync.conf says; nothing if there is none. */
+    /** Returns the settings in corosync.conf; they are empty if there is no such file. */
     public Settings written() {
         return conf != null ? conf.settings() : Settings.NONE;
     }
@@ -89,17 +94,21 @@ public record NodeFacts(
         return programs.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** @param name without {@code .service} */
+    /**
+     * Returns the systemd unit with this name.
+     *
+     * @param name the name without {@code .service}
+     */
     public Optional<Unit> unit(String name) {
         return units.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** Also if systemd has not answered. */
+    /** Returns whether the node has this unit. Also returns true if systemd did not answer. */
     public boolean mayHaveUnit(String name) {
         return unit(name).isPresent() || unknown.containsKey(UNITS);
     }
 
-    /** The links to other nodes; none if the engine does not answer. */
+    /** Returns the links to other nodes; the list is empty if corosync does not answer. */
     public List<Link> links() {
         return ring == null ? List.of() : ring.links();
     }
@@ -116,7 +125,7 @@ public record NodeFacts(
                 .findFirst();
     }
 
-    /** Numeric, on a link, as this node understands it; empty if that is not known. */
+    /** Returns a node's numeric address on a link, as this node sees it, or an empty string if it is unknown. */
     public String addressOf(long node, int link) {
         String running = links().stream()
                 .filter(each -> each.link() == link && (each.node() == node || node == nodeId))
@@ -130,7 +139,7 @@ public record NodeFacts(
                 : conf == null ? listed : conf.resolved().getOrDefault(listed, listed);
     }
 
-    /** The interface that has this node's address on a link. */
+    /** Returns the interface that has this node's address on a link. */
     public Optional<Adapter> adapter(int link) {
         String own = addressOf(nodeId, link);
         return adapters.stream()
@@ -142,7 +151,7 @@ public record NodeFacts(
         return ring != null && ring.quorate();
     }
 
-    /** The events of one kind that are younger than so long. */
+    /** Returns the events of one kind that are more recent than {@code within}. */
     public List<Event> recent(Event.Kind kind, Duration within) {
         return events.stream()
                 .filter(each -> each.kind() == kind && takenMs - each.atMs() < within.toMillis())

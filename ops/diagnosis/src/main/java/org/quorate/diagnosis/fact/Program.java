@@ -1,11 +1,11 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * A running process.
+ * A running corosync or pmxcfs process.
  *
- * @param isQuorate else it is the original
- * @param stopped by a signal or a debugger
- * @param ageMs since its start
+ * @param isQuorate whether it is Quorate's implementation
+ * @param stopped whether a signal or a debugger has stopped it
+ * @param ageMs the time since it started
  */
 public record Program(
         String name,

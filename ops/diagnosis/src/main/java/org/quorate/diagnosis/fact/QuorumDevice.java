@@ -1,7 +1,10 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * @param obstacle why no TCP connection to the server is made; empty if one is
- * @param certificateEndsMs of this node's, since 1970; 0 without TLS, or if it is unknown
+ * The state of a node's connection to qnetd.
+ *
+ * @param obstacle why a TCP connection to qnetd fails; empty if it succeeds
+ * @param certificateEndsMs when this node's certificate expires, in ms since the epoch; 0 without TLS or if it is
+ *     unknown
  */
 public record QuorumDevice(String host, int port, String obstacle, long certificateEndsMs) {}

@@ -5,15 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the running engine tells, be it Quorate or corosync. Node ids are unsigned.
+ * The state that the running daemon reports, whether it is Quorate or corosync. Node ids are unsigned.
  *
- * @param id as the tools print it
+ * @param id the ring id, as the tools print it
  * @param votes {@code null} without votequorum
- * @param links to other nodes; none without knet
- * @param counters {@code stats.srp.*} and {@code stats.knet.rejected.*}, by their whole keys
- * @param stalls the last ten at most
- * @param clients only those for which messages wait
- * @param groups the nodes in each of the file system's two groups, by the group's name
+ * @param links the links to other nodes; empty without knet
+ * @param counters {@code stats.srp.*} and {@code stats.knet.rejected.*}, by their full keys
+ * @param stalls the most recent stalls, at most ten
+ * @param clients the clients that have queued messages
+ * @param groups the member nodes of the two pmxcfs process groups, by group name
  */
 public record Ring(
         Settings settings,
@@ -26,23 +26,30 @@ public record Ring(
         List<Stall> stalls,
         List<Client> clients,
         Map<String, List<Long>> groups) {
-    /** The group in which the tree is replicated. */
+    /** The process group in which pmxcfs replicates its database. */
     public static final String TREE_GROUP = "pve_dcdb_v1";
-    /** The group in which nodes tell of themselves. */
+    /** The process group in which pmxcfs publishes each node's status. */
     public static final String STATUS_GROUP = "pve_kvstore_v1";
 
     /**
-     * @param expected the highest of all members
-     * @param total present, with the device's if it casts them
-     * @param flags the names of {@code VoteInfo.Flag} in lower case, such as {@code two_node} and {@code device_cast_vote}
-     * @param ofMembers by node id
+     * The state of votequorum.
+     *
+     * @param expected the highest expected votes of all members
+     * @param total the votes that are present, including those that the QDevice casts
+     * @param flags the names of {@code VoteInfo.Flag} in lower case, such as {@code two_node} and
+     *     {@code device_cast_vote}
+     * @param ofMembers the votes of each member, by node id
      */
     public record Votes(
             long expected, long total, long quorum, List<String> flags, long ofDevice, Map<Long, Long> ofMembers) {}
 
-    /** A time in which the engine was not scheduled. */
+    /** A period in which corosync was not scheduled. */
     public record Stall(long atMs, long lengthMs) {}
 
-    /** @param queued messages that it has not read */
+    /**
+     * An IPC client of corosync.
+     *
+     * @param queued the number of messages that it has not read
+     */
     public record Client(long pid, String name, long queued) {}
 }

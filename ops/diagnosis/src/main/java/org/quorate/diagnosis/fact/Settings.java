@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record Settings(Map<String, String> values) {
     public static final Settings NONE = new Settings(Map.of());
 
-    /** What may differ, and what an engine writes into its map itself. */
+    /** Matches the keys that may differ between nodes, and those that corosync writes into cmap itself. */
     private static final Pattern OF_ONE_NODE =
             Pattern.compile(".*\\.(keyfile|nodeid|bindnetaddr|mcastaddr|crypto_model)");
 
@@ -25,18 +25,18 @@ public record Settings(Map<String, String> values) {
     /**
      * An entry of the node list.
      *
-     * @param id unsigned; 0 if it has none
-     * @param name its first address if it has none
-     * @param addresses by link, as they are written
+     * @param id the unsigned node id; 0 if it has none
+     * @param name its name, or its first address if it has none
+     * @param addresses its addresses by link number, as written in the file
      */
     public record Listed(long id, String name, long votes, SortedMap<Integer, String> addresses) {}
 
-    /** Empty if it is not set. */
+    /** Returns the value of a key, or an empty string if it is not set. */
     public String text(String key) {
         return values.getOrDefault(key, "");
     }
 
-    /** 0 if it is not set, or no number. */
+    /** Returns the value of a key, or 0 if it is not set or not a number. */
     public long number(String key) {
         try {
             return Long.parseLong(values.getOrDefault(key, "0"));
@@ -45,7 +45,7 @@ public record Settings(Map<String, String> values) {
         }
     }
 
-    /** In the order of the file. */
+    /** Returns the node list in the order of the file. */
     public List<Listed> nodes() {
         List<Listed> nodes = new ArrayList<>();
         while (values.containsKey(nodeKey(nodes.size(), "quorum_votes"))) {
@@ -78,7 +78,7 @@ public record Settings(Map<String, String> values) {
         return nodes().stream().filter(each -> each.id() == id).findFirst();
     }
 
-    /** The numbers of the links, ascending. */
+    /** Returns the link numbers in ascending order. */
     public List<Integer> links() {
         return nodes().stream()
                 .flatMap(each -> each.addresses().keySet().stream())
@@ -87,13 +87,13 @@ public record Settings(Map<String, String> values) {
                 .toList();
     }
 
-    /** The UDP port of a link. */
+    /** Returns the UDP port of a link. */
     public long port(int link) {
         long given = number("totem.interface." + link + ".mcastport");
         return given == 0 ? FIRST_PORT + link : given;
     }
 
-    /** The keys that all nodes should have alike, without the node list. */
+    /** Returns the keys that should be the same on all nodes, excluding the node list. */
     public SortedMap<String, String> shared() {
         SortedMap<String, String> shared = new TreeMap<>(values);
         shared.keySet()
@@ -102,7 +102,10 @@ public record Settings(Map<String, String> values) {
         return shared;
     }
 
-    /** The shared keys in which the two differ, and {@code nodelist} if that does; the version first. */
+    /**
+     * Returns the shared keys whose values differ, with {@code config_version} first, and {@code nodelist} if the node
+     * lists differ.
+     */
     public List<String> differences(Settings other) {
         Stream<String> keys = Stream.concat(shared().keySet().stream(), other.shared().keySet().stream())
                 .distinct()
@@ -115,7 +118,7 @@ public record Settings(Map<String, String> values) {
                 .toList();
     }
 
-    /** The first few of these keys with their values, for people. */
+    /** Formats the first three of these keys with their values, for a message. */
     public String quote(List<String> keys) {
         return Words.all(keys.stream()
                 .limit(3)

@@ -1,12 +1,15 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * The timeouts that decide when a silent node is given up.
+ * The timeouts that determine when an unresponsive node is evicted.
  *
- * @param tokenMs in effect, with what the number of nodes adds
+ * @param tokenMs the effective token timeout, including the part that depends on the number of nodes
  */
 public record Timeouts(long tokenMs, long consensusMs, int nodes) {
-    /** Proxmox's watchdog resets a node after 60 s without quorum, and is fed only every 10 s. */
+    /**
+     * The longest safe failover time. The Proxmox VE watchdog resets a node after 60 s without quorum, and is fed only
+     * every 10 s.
+     */
     public static final long WATCHDOG_LIMIT_MS = 45_000;
 
     public static Timeouts of(Settings settings) {
@@ -16,14 +19,15 @@ public record Timeouts(long tokenMs, long consensusMs, int nodes) {
                 settings.nodes().size());
     }
 
-    /** From the silence of a node until the others have a ring without it. */
+    /** Returns the time from when a node becomes unresponsive until the others have formed a ring without it. */
     public long failoverMs() {
         return tokenMs + consensusMs;
     }
 
     /**
-     * The least token timeout that a ring bears: a second for stalls, and four rotations, since a lost token is sent again so often.
-     * Each node of a rotation is given the way to the next, and 10 ms to work.
+     * Returns the shortest safe token timeout: one second for stalls, plus four rotations, because a lost token is
+     * retransmitted that many times. A rotation allows each node 10 ms of work plus the one-way latency to the next
+     * node.
      */
     public static long neededTokenMs(int nodes, long roundTripUs) {
         return 1000 + 4 * nodes * (10 + roundTripUs / 2000);

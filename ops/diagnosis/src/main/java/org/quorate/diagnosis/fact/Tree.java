@@ -4,16 +4,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster file system on a node.
+ * The state of the cluster file system on a node.
  *
- * @param settings of the corosync.conf in it
- * @param online the node list as the file system sees it: by name, whether the node is in its group
- * @param guests by each directory below {@code nodes}, how many guests it has
- * @param joining the node that is listed without its votes yet; empty if there is none
- * @param hasJoinJournal whether this node has begun to join, and neither finished nor gone back
- * @param changing whether {@code pvecm} or the service is at work here
- * @param databaseBytes of config.db; -1 if unknown, as the next
- * @param journalBytes 0 with the original
+ * @param settings the settings of /etc/pve/corosync.conf
+ * @param online for each node name, whether pmxcfs sees that node in its process group
+ * @param guests the number of guests in each directory below {@code nodes}
+ * @param joining the node that is listed but has no votes yet; empty if there is none
+ * @param hasJoinJournal whether this node has started a join that is neither finished nor rolled back
+ * @param changing whether {@code pvecm} or the API service is changing the cluster on this node
+ * @param databaseBytes the size of config.db; -1 if it is unknown
+ * @param journalBytes the size of the write-ahead log; 0 with the pmxcfs of Proxmox VE, -1 if it is unknown
  * @param keptTrees how many trees that lost a merge are stored next to config.db; null from a release that keeps none
  */
 public record Tree(
@@ -28,14 +28,14 @@ public record Tree(
         long databaseBytes,
         long journalBytes,
         @Nullable Integer keptTrees) {
-    /** Of the mount. */
+    /** The state of the mount. */
     public enum State {
         WRITABLE,
         READ_ONLY,
         NOT_MOUNTED,
-        /** Mounted, and its process is gone. */
+        /** It is mounted, but the pmxcfs process has exited. */
         STALE,
-        /** It has not answered in time. */
+        /** It did not respond in time. */
         SILENT
     }
 }

@@ -1,16 +1,16 @@
 package org.quorate.diagnosis.fact;
 
 /**
- * A service of systemd.
+ * The state of a systemd service.
  *
- * @param name without {@code .service}
- * @param state {@code active}, {@code inactive}, {@code failed}, {@code activating}, {@code deactivating} …
- * @param ageMs since it got that state
+ * @param name the name without {@code .service}
+ * @param state {@code active}, {@code inactive}, {@code failed}, {@code activating}, {@code deactivating} and so on
+ * @param ageMs the time since it entered that state
  * @param result {@code success}, or how it failed
- * @param status with which its process ended
- * @param masked nothing can start it
- * @param frozen by {@code systemctl freeze}
- * @param cpuQuota processor time a second, such as {@code 50ms}; empty without a limit
+ * @param status the exit status of its process
+ * @param masked whether it is masked, so that nothing can start it
+ * @param frozen whether {@code systemctl freeze} has frozen it
+ * @param cpuQuota the CPU time allowed per second, such as {@code 50ms}; empty if there is no limit
  */
 public record Unit(
         String name,

@@ -1,4 +1,8 @@
-/** What is known of nodes at one moment. Nodes send these records to each other as JSON, so components are added, never changed. What another node has sent is nobody's word but its own: it is cleaned before it is shown, and quoted in commands. */
+/**
+ * The state of nodes at one moment. Nodes send these records to each other as JSON, so components may be added but
+ * never changed. Facts from another node are untrusted: they are sanitized before they are shown, and quoted in
+ * commands.
+ */
 @NullMarked
 package org.quorate.diagnosis.fact;
 

@@ -1,6 +1,9 @@
 package org.quorate.diagnosis.finding;
 
-/** One kind of trouble. A public class in a subpackage of {@code check} that extends this is run, listed and explained by itself. */
+/**
+ * Detects one kind of problem. Every public subclass in a subpackage of {@code check} is run, listed and explained
+ * automatically.
+ */
 public abstract class Check {
     private final String code;
     private final Stage stage;
@@ -8,8 +11,11 @@ public abstract class Check {
     private final String explanation;
 
     /**
-     * @param code {@code QR-AREA-NNN}; never changed, and never used again. Checks of a stage run in the order of their codes
-     * @param explanation for the manual: what it means, how it is told, what helps
+     * Creates a check.
+     *
+     * @param code {@code QR-AREA-NNN}; a code is never changed or reused. The checks of a stage run in the order of
+     *     their codes.
+     * @param explanation the text for the manual: what the finding means, how it is detected, and how to fix it
      */
     protected Check(String code, Stage stage, String title, String explanation) {
         this.code = code;
@@ -18,7 +24,7 @@ public abstract class Check {
         this.explanation = explanation.strip();
     }
 
-    /** Reports what it sees in the facts. */
+    /** Examines the facts and reports any findings to {@code exam}. */
     public abstract void examine(Examination exam);
 
     public final String code() {

@@ -15,7 +15,7 @@ import org.quorate.diagnosis.fact.Tree;
 import org.quorate.diagnosis.fact.Unit;
 import org.quorate.diagnosis.fact.Words;
 
-/** Commands as they are to be pasted into root's shell on the node that has asked. */
+/** Builds the shell commands that findings suggest. They are meant to be pasted into a root shell on the local node. */
 public final class Commands {
     private final ClusterFacts cluster;
 
@@ -23,18 +23,24 @@ public final class Commands {
         this.cluster = cluster;
     }
 
-    /** What has come from a node must be {@linkplain Words#quoted quoted} in the command. */
+    /**
+     * Returns a command that runs {@code command} on a node, over ssh if necessary. The caller must
+     * {@linkplain Words#quoted quote} any text that came from a node.
+     */
     public String on(long node, String command) {
         if (node == cluster.own().id() || cluster.practice() != null) {
             return command;
         }
-        // scp may have to ask about a host's key
+        // scp may need a terminal to ask about a host key.
         return "ssh " + (command.contains("scp ") ? "-t " : "")
                 + (isMountSilent(node) ? "-o PubkeyAuthentication=no " : "") + Words.quoted("root@" + address(node))
                 + ' ' + Words.quoted(command);
     }
 
-    /** Root's authorized_keys is in /etc/pve, and sshd would wait for that. */
+    /**
+     * Returns whether /etc/pve hangs on the node. Root's authorized_keys is stored there, so sshd would hang on a login
+     * by key.
+     */
     private boolean isMountSilent(long node) {
         return cluster.node(node)
                 .map(each -> each.facts().tree())
@@ -46,7 +52,11 @@ public final class Commands {
         return cluster.answer(node).map(Answer::address).orElse("");
     }
 
-    /** @param verb of systemctl: {@code start} or {@code restart} */
+    /**
+     * Returns a command that starts or restarts corosync on a node.
+     *
+     * @param verb the systemctl verb: {@code start} or {@code restart}
+     */
     public String engine(String verb, Node node) {
         return on(node.id(), engineHere(verb, node));
     }
@@ -64,7 +74,10 @@ public final class Commands {
         return "systemctl " + verb + " corosync";
     }
 
-    /** Gives a node another's corosync.conf, keeps its own beside it, and restarts its engine unless that runs with the right one. */
+    /**
+     * Returns a command that copies corosync.conf from one node to another and backs up the old file. It also restarts
+     * corosync, unless the running configuration is already correct.
+     */
     public String takeConf(Node to, Node from) {
         return take(
                 to,
@@ -90,7 +103,7 @@ public final class Commands {
 
     private String take(Node to, Node from, String source, String target, boolean runsWithOther) {
         if (cluster.practice() != null) {
-            // each has a file with paths of its own
+            // Each node of a local cluster has its own paths in its file, so the file cannot be copied.
             return "quorate down" + cluster.practice() + " && quorate up" + cluster.practice();
         }
         String address = from.id() == cluster.own().id() ? ownAddress(to) : address(from.id());
@@ -106,22 +119,25 @@ public final class Commands {
                                 : ""));
     }
 
-    /** A name that a node has told, as neither an option nor anything that a program such as nft could read as its language. */
+    /**
+     * Sanitizes a name that a node has reported, so that it can be read neither as an option nor as the syntax of a
+     * program such as nft.
+     */
     public static String name(String told) {
         return told.replaceAll("^-|[^\\w.-]", "_");
     }
 
-    /** So that it is no option. */
+    /** Makes a path absolute, so that it cannot be read as an option. */
     public static String absolute(String path) {
         return path.startsWith("/") ? path : '/' + path;
     }
 
-    /** An old scp hands the path to a shell. */
+    /** Replaces the special characters in a path, because an old scp passes the path to a shell. */
     private static String harmless(String path) {
         return absolute(path).replaceAll("[^\\w/.-]", "?");
     }
 
-    /** On the link on which the other has answered. */
+    /** Returns the local address on the link over which the other node answered. */
     private String ownAddress(Node other) {
         NodeFacts own = cluster.own().facts();
         int link = own.settings().node(other.id()).stream()
@@ -134,7 +150,10 @@ public final class Commands {
         return address.isEmpty() ? cluster.own().name() : address;
     }
 
-    /** Sets keys of the section totem in the cluster's corosync.conf, with a new version, and has all nodes read it. */
+    /**
+     * Returns a command that sets keys in the totem section of the cluster's corosync.conf, increments config_version,
+     * and makes all nodes reload the file.
+     */
     public String setTotem(Map<String, Long> values) {
         if (cluster.practice() != null) {
             return quorate("config advise");
@@ -166,8 +185,9 @@ public final class Commands {
     }
 
     /**
-     * Logs in to every other node before it changes any. Skipping a node that is off would be no better than failing half way: with an
-     * older config_version, that node could not rejoin.
+     * Returns a command that runs {@code command} on every node, after checking that it can log in to all of them.
+     * Skipping a node that is off would be no better than failing halfway: with an older config_version, that node
+     * could not rejoin.
      */
     private String forAll(String command) {
         Stream<String> logins = cluster.answers().stream()
@@ -177,7 +197,7 @@ public final class Commands {
         return Stream.concat(logins, changes).collect(Collectors.joining(" && "));
     }
 
-    /** A command of {@code quorate} that is about this cluster. */
+    /** Returns a {@code quorate} command that addresses this cluster. */
     public String quorate(String words) {
         return "quorate " + words + Objects.requireNonNullElse(cluster.practice(), "");
     }

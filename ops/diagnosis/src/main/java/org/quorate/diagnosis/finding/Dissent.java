@@ -14,16 +14,24 @@ import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Settings;
 
 /**
- * A node that says something else than the one that is taken to be right: one with quorum, else one of most, else the one with the highest
- * {@code config_version}.
+ * A node whose value differs from that of the reference node, {@code model}. The reference is a node with quorum, then
+ * one that agrees with the majority, then the one with the highest {@code config_version}.
  */
 public record Dissent(Node node, String value, Node model, String modelValue) {
-    /** @param question empty for a node that cannot tell */
+    /**
+     * Returns the nodes whose value differs from the reference.
+     *
+     * @param question returns a node's value, or an empty string if it is unknown
+     */
     public static List<Dissent> among(List<Node> nodes, Function<Node, String> question) {
         return among(nodes, question, _ -> true);
     }
 
-    /** @param mayBeRight whether an answer can be the model's, however many give it */
+    /**
+     * Returns the nodes whose value differs from the reference.
+     *
+     * @param mayBeRight whether a value is eligible as the reference, regardless of how many nodes have it
+     */
     public static List<Dissent> among(List<Node> nodes, Function<Node, String> question, Predicate<String> mayBeRight) {
         Map<Long, String> answers = new HashMap<>();
         nodes.forEach(node -> answers.put(node.id(), question.apply(node)));
@@ -44,13 +52,15 @@ public record Dissent(Node node, String value, Node model, String modelValue) {
                 .toList();
     }
 
-    /** Of two, the file that was touched last is the suspect. */
+    /**
+     * Returns when the node's corosync.conf was last changed. In a tie, the more recently changed file is the suspect.
+     */
     private static long changedMs(Node node) {
         Conf conf = node.facts().conf();
         return conf == null ? Long.MAX_VALUE : conf.changedMs();
     }
 
-    /** About keys of corosync.conf, where no earlier check has blamed that. */
+    /** Compares a value from corosync.conf among the nodes whose file no earlier check has blamed. */
     public static List<Dissent> aboutConf(Examination exam, Function<Settings, String> question) {
         List<Node> sound = exam.nodes().stream()
                 .filter(node -> !node.facts().written().nodes().isEmpty() && !exam.isExplained(Subject.conf(node.id())))
@@ -58,15 +68,15 @@ public record Dissent(Node node, String value, Node model, String modelValue) {
         return among(sound, node -> question.apply(node.facts().written()));
     }
 
-    /** Reports it as the fault of the node's file, which is to be replaced. */
+    /** Reports the mismatch as a fault in the node's corosync.conf, and advises replacing the file. */
     public Draft blameConf(Examination exam, String what) {
         Conf conf = Objects.requireNonNull(node.facts().conf());
-        Draft draft = exam.reportCause(node, node + " has another " + what + " in its corosync.conf than " + model)
+        Draft draft = exam.reportCause(node, node + " has a different " + what + " in its corosync.conf than " + model)
                 .because(node.name() + " has " + value + ", " + model.name() + " has " + modelValue)
                 .because("its file was changed at " + exam.when(node, conf.changedMs()))
                 .explains(Subject.conf(node.id()));
         draft.remedy(
-                "Give it the file of " + model.name() + ".", exam.commands().takeConf(node, model));
+                "Copy corosync.conf from " + model.name() + ".", exam.commands().takeConf(node, model));
         return draft;
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.quorate.diagnosis.fact.Words;
 
-/** A finding while its check writes it. */
+/** Builds a finding while its check runs. */
 public final class Draft {
     private final Check check;
     private final Severity severity;
@@ -34,13 +34,17 @@ public final class Draft {
         return this;
     }
 
-    /** Later checks keep quiet about it. */
+    /** Marks the subject as explained, so that later checks do not report its symptoms. */
     public Draft explains(Subject subject) {
         explained.add(subject);
         return this;
     }
 
-    /** @param commands run one after the other while they succeed; see {@link Commands} */
+    /**
+     * Sets the advice and the suggested command.
+     *
+     * @param commands the commands, which run in sequence until one fails; see {@link Commands}
+     */
     public void remedy(String words, String... commands) {
         advice = words;
         command = String.join(" && ", commands);

@@ -12,7 +12,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Words;
 
-/** One run of checks over the facts of a cluster: what they look at, and what they have found. */
+/** One run of the checks: the facts that they examine, and the findings that they have reported so far. */
 public final class Examination {
     private final ClusterFacts cluster;
     private final boolean everyNodeMustAnswer;
@@ -20,12 +20,19 @@ public final class Examination {
     private final List<Node> nodes;
     private final List<Draft> drafts = new ArrayList<>();
     private final Set<Subject> explained = new HashSet<>();
-    /** What the check that runs now has explained: that does not silence itself. */
+    /**
+     * The subjects that the current check has explained. They are kept apart so that a check does not suppress its own
+     * findings.
+     */
     private final Set<Subject> explainedNow = new HashSet<>();
 
     private @Nullable Check running;
 
-    /** @param zone in which times are told */
+    /**
+     * Starts a run.
+     *
+     * @param zone the time zone in which times are shown
+     */
     public Examination(ClusterFacts cluster, boolean everyNodeMustAnswer, ZoneId zone) {
         this.cluster = cluster;
         this.everyNodeMustAnswer = everyNodeMustAnswer;
@@ -43,7 +50,7 @@ public final class Examination {
         }
     }
 
-    /** The most urgent first. */
+    /** Returns the findings, most urgent first. */
     public List<Finding> findings() {
         return drafts.stream()
                 .map(Draft::finish)
@@ -55,7 +62,7 @@ public final class Examination {
         return cluster;
     }
 
-    /** Those that have answered. */
+    /** Returns the nodes that answered. */
     public List<Node> nodes() {
         return nodes;
     }
@@ -72,26 +79,33 @@ public final class Examination {
         return zone;
     }
 
-    /** Of a moment by a node's own clock: the time of day, and how long ago that is. */
+    /** Formats a time from a node's own clock as the time of day and how long ago it was. */
     public String when(Node node, long atMs) {
         return Words.moment(atMs, node.facts().takenMs(), zone);
     }
 
-    /** @param node 0 for the cluster */
+    /**
+     * Starts a finding.
+     *
+     * @param node the affected node; 0 for the whole cluster
+     */
     public Draft report(Severity severity, long node, String headline) {
         Draft draft = new Draft(Objects.requireNonNull(running), severity, node, headline, explainedNow);
         drafts.add(draft);
         return draft;
     }
 
-    /** What keeps a node out of the ring: a failure that explains its absence if it is out, and a warning while it is in. */
+    /**
+     * Reports a problem that can keep a node out of the membership. If the node is out, this is a failure that explains
+     * its absence. Otherwise it is a warning.
+     */
     public Draft reportCause(Node node, String headline) {
         return isOut(node.id())
                 ? report(Severity.FAILURE, node.id(), headline).explains(Subject.node(node.id()))
                 : report(Severity.WARNING, node.id(), headline);
     }
 
-    /** Whether a node is not in the ring that counts, or is all of it and has no quorum. */
+    /** Returns whether a node is outside the main partition, or is its only member and has no quorum. */
     public boolean isOut(long node) {
         return !cluster.isIn(node)
                 || cluster.mainRing()
@@ -99,24 +113,24 @@ public final class Examination {
                         .isPresent();
     }
 
-    /** Whether an earlier check has found the cause of what is wrong with it. */
+    /** Returns whether an earlier check has found the cause of the subject's problem. */
     public boolean isExplained(Subject subject) {
-        // a wrong file is worth telling whatever else the node has
+        // A wrong corosync.conf is worth reporting, whatever else is wrong with the node.
         return explained.contains(subject)
                 || (subject.part() != Subject.Part.CONF && explained.contains(Subject.node(subject.node())));
     }
 
-    /** The same for either end of a link. */
+    /** Returns whether an earlier check has found a cause at either end of a link. */
     public boolean isExplained(long one, long other, int link) {
         return isExplained(Subject.link(one, link)) || isExplained(Subject.link(other, link));
     }
 
-    /** Whether something is under way on any node, so that the votes of this moment mean little. */
+    /** Returns whether a change is in progress on any node, so that the current votes mean little. */
     public boolean isInTransition() {
         return findings().stream().anyMatch(finding -> finding.stage() == Stage.TRANSITION);
     }
 
-    /** Whether a failure has been found already. */
+    /** Returns whether a failure has already been reported. */
     public boolean hasFailure() {
         return findings().stream().anyMatch(finding -> finding.severity() == Severity.FAILURE);
     }

@@ -3,14 +3,14 @@ package org.quorate.diagnosis.finding;
 import java.util.List;
 
 /**
- * One thing that is wrong. All texts are one printable line each.
+ * One problem that a check has found. Each text is a single printable line.
  *
- * @param code stable, such as {@code QR-LINK-003}
- * @param node where the trouble is, unsigned; 0 for the cluster
+ * @param code the stable code, such as {@code QR-LINK-003}
+ * @param node the unsigned id of the affected node; 0 for the whole cluster
  * @param headline what is wrong
- * @param evidence why we think so
+ * @param evidence the observations that support the finding
  * @param advice what to do, in words
- * @param command for root's shell on the node that has asked; empty if hands are needed
+ * @param command a command for a root shell on the local node; empty if manual action is needed
  */
 public record Finding(
         String code,

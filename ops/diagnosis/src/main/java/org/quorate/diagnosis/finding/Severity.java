@@ -1,11 +1,11 @@
 package org.quorate.diagnosis.finding;
 
-/** The gravest first. */
+/** The severity of a finding, most severe first. */
 public enum Severity {
     /** A node or the cluster does not work. */
     FAILURE,
-    /** It works, and may not for long. */
+    /** The cluster works, but is at risk. */
     WARNING,
-    /** Worth knowing of a healthy cluster. */
+    /** The cluster is healthy, but this is worth knowing. */
     NOTE
 }

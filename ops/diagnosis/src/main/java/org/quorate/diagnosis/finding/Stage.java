@@ -1,22 +1,25 @@
 package org.quorate.diagnosis.finding;
 
-/** Checks run in this order, and findings of one severity are shown in it: causes come before what they cause. */
+/**
+ * The order in which checks run, and in which findings of the same severity are shown. Causes come before their
+ * effects.
+ */
 public enum Stage {
-    /** Something is under way, and explains what would else look wrong. */
+    /** A change is in progress, which explains what would otherwise look wrong. */
     TRANSITION,
-    /** A process or its disk stands still. */
+    /** A process or its disk is stalled. */
     STANDSTILL,
     CONFIGURATION,
     SERVICE,
     NETWORK,
     MACHINE,
-    /** Told only where no cause was found. */
+    /** A symptom that is reported only if no cause was found. */
     SYMPTOM,
-    /** A symptom that other symptoms explain, too. */
+    /** A symptom that other symptoms can also explain. */
     UNEXPLAINED,
     CONSEQUENCE,
-    /** What the next failure would do. */
+    /** A weakness that the next failure would expose. */
     RISK,
-    /** It has happened, and may again. */
+    /** A past problem that may recur. */
     PAST
 }

@@ -1,10 +1,10 @@
 package org.quorate.diagnosis.finding;
 
-/** What a finding is about, so that a later check can see that its symptom has a cause already. */
+/** The component that a finding is about. It lets a later check see that its symptom already has a known cause. */
 public record Subject(Part part, long node, int link) {
-    /** Of a node. */
+    /** A component of a node. */
     public enum Part {
-        /** Its place in the ring, and with that all else but its file. */
+        /** The node's membership, which covers every other component except its corosync.conf. */
         WHOLE,
         LINK,
         CONF,
@@ -16,7 +16,7 @@ public record Subject(Part part, long node, int link) {
         return new Subject(Part.WHOLE, node, -1);
     }
 
-    /** The node's end of it. */
+    /** Returns the subject for this node's end of a link. */
     public static Subject link(long node, int link) {
         return new Subject(Part.LINK, node, link);
     }

@@ -12,23 +12,23 @@ import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.Words;
 
 /**
- * What is wrong with one link, between one node and others.
+ * A fault of one link between one node and other nodes.
  *
- * @param node the end that all the bad ways have in common
- * @param others the other ends
- * @param evidence a line for each way
+ * @param node the node that all faulty paths have in common
+ * @param others the nodes at the other ends
+ * @param evidence one line for each path
  */
 public record Trouble(int link, long node, List<Long> others, List<String> evidence) {
     private static final int MOST_LINES = 4;
 
-    /** One direction that is bad, as {@code from} sees it. */
+    /** One faulty direction of a link, as seen by {@code from}. */
     public record Way(long from, long to, int link, String evidence) {
         boolean touches(long node) {
             return from == node || to == node;
         }
     }
 
-    /** Those ways whose echoes are bad. */
+    /** Returns the faults of the paths whose ping results match {@code isBad}. */
     public static List<Trouble> ofEchoes(Examination exam, Predicate<Echo> isBad, Function<Echo, String> words) {
         List<Way> ways = new ArrayList<>();
         for (Node node : exam.nodes()) {
@@ -44,7 +44,10 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
         return of(exam, ways);
     }
 
-    /** Blames as few nodes as possible for the ways that have no cause yet; of two, the other one. */
+    /**
+     * Groups the faulty paths that have no known cause, blaming as few nodes as possible. Between two nodes, the remote
+     * one is blamed.
+     */
     public static List<Trouble> of(Examination exam, List<Way> bad) {
         List<Way> left = new ArrayList<>(bad);
         left.removeIf(way -> exam.isExplained(way.from, way.to, way.link));
@@ -72,7 +75,7 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
         return troubles;
     }
 
-    /** Such as {@code link 1 between pve3 (node 3) and pve1 (node 1)}. */
+    /** Returns a description such as {@code link 1 between pve3 (node 3) and pve1 (node 1)}. */
     public String title(ClusterFacts cluster) {
         return "link " + link + " between " + cluster.title(node) + " and "
                 + (others.size() > 2
@@ -80,7 +83,7 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
                         : String.join(", ", others.stream().map(cluster::title).toList()));
     }
 
-    /** A warning, or a failure if the node is out of the ring. */
+    /** Reports the fault as a warning, or as a failure if the node is out of the membership. */
     public Draft report(Examination exam, String what) {
         return exam.report(
                         exam.isOut(node) ? Severity.FAILURE : Severity.WARNING,
@@ -90,7 +93,10 @@ public record Trouble(int link, long node, List<Long> others, List<String> evide
                 .explains(Subject.link(node, link));
     }
 
-    /** What shows the errors and the speed of the interface at the blamed end; at this one if that has not answered. */
+    /**
+     * Returns a command that shows the statistics of the interface on the blamed node, or on the local node if the
+     * blamed one did not answer.
+     */
     public String look(Examination exam) {
         Node at = exam.cluster().node(node).orElse(exam.cluster().own());
         return exam.commands()

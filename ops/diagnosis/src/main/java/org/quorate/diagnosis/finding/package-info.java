@@ -1,4 +1,4 @@
-/** What a check is, and what it says. */
+/** The base class of the checks, and the types with which they report findings. */
 @NullMarked
 package org.quorate.diagnosis.finding;
 

@@ -13,7 +13,10 @@ import org.quorate.diagnosis.fact.Adapter;
 import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.Interfaces;
 
-/** The machine's network interfaces. Not from /sys, which in a container may show those of the host. */
+/**
+ * Reads the machine's network interfaces. It does not list them from /sys, which in a container may show those of the
+ * host.
+ */
 final class AdapterSource {
     private static final Path NET = Path.of("/sys/class/net");
     private static final Pattern GUEST = Pattern.compile("(tap|veth|fwpr|fwln|fwbr|vnet).*");
@@ -22,7 +25,7 @@ final class AdapterSource {
 
     private AdapterSource() {}
 
-    /** Without those of guests. One without any address counts as switched off. */
+    /** Returns the interfaces, except those of guests. An interface without any address counts as down. */
     static List<Adapter> read() throws IOException {
         List<InterfaceAddress> all = Interfaces.addresses();
         List<String> wireless = listed("wireless");
@@ -37,7 +40,7 @@ final class AdapterSource {
                     && addresses.keySet().stream().allMatch(each -> each.startsWith("fe80"))) {
                 continue;
             }
-            // Java's "up" is the kernel's "up and running"
+            // What Java calls "up" is "up and running" in the kernel.
             NetworkInterface running = own.isEmpty() ? null : NetworkInterface.getByName(name);
             adapters.add(new Adapter(
                     name,

@@ -18,15 +18,16 @@ import org.quorate.posix.net.NameResolver;
 import org.quorate.posix.process.Accounts;
 
 /**
- * Asks one node for its facts: on port 8006, and else by root's ssh. The node's certificate and host key are not looked at, for what could vouch for them is
- * in the file system that may be the trouble; nothing is sent but the question, and the answer is trusted with nothing.
+ * Queries one node for its facts, on port 8006 or, failing that, over ssh as root. It does not verify the node's
+ * certificate or host key, because the trust anchors are in /etc/pve, which may be the thing that is broken. This is
+ * safe because it sends nothing but the query, and treats the answer as untrusted.
  */
 final class Asking {
-    /** The first link's lead. */
+    /** The head start that each link has over the next one. */
     private static final int STAGGER_MS = 100;
 
     private static final int CONNECT_MS = 1500;
-    /** For a virtual machine to start there, and its gathering. */
+    /** The minimum time that a query over ssh needs to start a JVM on the other node and collect the facts. */
     private static final int LEAST_FOR_SSH_MS = 1500;
 
     /** Setting up TLS takes a new JVM half a second, so one thread does it, once, while the first connections are opened. */
@@ -34,7 +35,11 @@ final class Asking {
 
     private Asking() {}
 
-    /** @param addresses of the asker's own node list */
+    /**
+     * Queries a node.
+     *
+     * @param addresses the node's addresses, from the local node list
+     */
     static Answer ask(long id, String name, List<String> addresses, Budget budget) {
         String address = addresses.isEmpty() ? name : addresses.getFirst();
         long sentMs = System.currentTimeMillis();
@@ -61,7 +66,10 @@ final class Asking {
         return new Answer(id, name, FactsJson.read(answer.path("facts")), address, "", skewMs);
     }
 
-    /** A link that is dead is not to take the time. */
+    /**
+     * Returns the first address that accepts a connection. The addresses are tried in parallel, so that a dead link
+     * does not use up the time.
+     */
     private static String firstOpen(List<String> addresses, int port, Budget budget) throws IOException {
         CompletableFuture<String> first = new CompletableFuture<>();
         AtomicInteger left = new AtomicInteger(addresses.size());
@@ -91,7 +99,8 @@ final class Asking {
                         Map.of(),
                         new ApiClient.Limits(budget.left(), budget.left(), Tool.MAX_OUTPUT_BYTES));
         if (response.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException("answered " + response.status() + ", so it is not Quorate's, or an older one");
+            throw new IOException(
+                    "HTTP status " + response.status() + ": the service is not quorate-api, or is an older release");
         }
         return FactsJson.MAPPER.readTree(response.body()).path("data");
     }
@@ -113,7 +122,7 @@ final class Asking {
                 "quorate doctor --facts"));
     }
 
-    /** Makes the first message of a handshake. */
+    /** Loads the TLS classes by creating the first message of a handshake. */
     static void rehearse() throws IOException {
         Budget.of(Duration.ofMinutes(5)).await(CLIENT).warmUp();
     }

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.diagnosis.fact.NodeFacts;
 
-/** The time by which something has to be done. */
+/** The deadline by which a probe or a query must finish. */
 record Budget(long endNanos) {
     static Budget of(Duration length) {
         return new Budget(System.nanoTime() + length.toNanos());
     }
 
-    /** At least 1, which no call takes for "without limit". */
+    /** Returns the remaining time. It is at least 1, because some calls take 0 to mean no timeout. */
     int leftMs() {
         return Math.clamp((endNanos - System.nanoTime()) / 1_000_000, 1, Integer.MAX_VALUE);
     }
@@ -37,14 +37,21 @@ record Budget(long endNanos) {
         return new Budget(endNanos - millis * 1_000_000);
     }
 
-    /** In a thread that no process waits for. Not a virtual one: a call that hangs in the kernel would take its carrier along. */
+    /**
+     * Runs the work in a daemon thread. It is not a virtual thread, because a call that hangs in the kernel would block
+     * the carrier thread.
+     */
     static <T> Future<T> begin(String what, Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         Thread.ofPlatform().daemon().name(what).start(task);
         return task;
     }
 
-    /** @throws IOException with a reason for people, also if the time is over */
+    /**
+     * Waits for the result until the deadline.
+     *
+     * @throws IOException with a readable reason if the work fails or the deadline passes
+     */
     <T> T await(Future<T> work) throws IOException {
         try {
             return work.get(leftMs(), TimeUnit.MILLISECONDS);
@@ -60,13 +67,13 @@ record Budget(long endNanos) {
 
     private static String reason(Throwable failure) {
         return switch (failure) {
-            case AccessDeniedException denied -> denied.getFile() + " may only be read by root";
+            case AccessDeniedException denied -> denied.getFile() + " is readable only by root";
             case NoSuchFileException missing -> missing.getFile() + " is missing";
             default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
         };
     }
 
-    /** The time was over first. */
+    /** Signals that the deadline passed before the work finished. */
     static final class Late extends IOException {
         Late() {
             super(NodeFacts.LATE);

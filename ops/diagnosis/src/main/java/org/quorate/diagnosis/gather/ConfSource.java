@@ -28,14 +28,25 @@ import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.diagnosis.fact.Conf;
 import org.quorate.diagnosis.fact.Settings;
 
-/** corosync.conf, and what the engine would make of it on this machine. An instance serves one survey, and parses the file once. */
+/**
+ * Reads corosync.conf and determines how corosync would interpret it on this machine. An instance serves one collection
+ * of facts, and parses the file once.
+ */
 final class ConfSource {
     private static final int FINGERPRINT_BYTES = 6;
 
-    /** @param localId 0 if no engine would start */
+    /**
+     * The result of the probe.
+     *
+     * @param localId the local node id; 0 if corosync would not start
+     */
     record Reading(Conf conf, long localId) {}
 
-    /** @param map {@code null} if the file cannot be parsed, for which {@code error} has the reason */
+    /**
+     * The parsed file.
+     *
+     * @param map {@code null} if the file cannot be parsed, in which case {@code error} has the reason
+     */
     private record Parsed(@Nullable Cmap map, Settings settings, String error) {}
 
     private final Site site;
@@ -91,7 +102,7 @@ final class ConfSource {
         if (Files.notExists(site.conf())) {
             return Optional.empty();
         }
-        // what this user may not read is unknown, not wrong
+        // This throws if the user may not read the file, so that the file counts as unknown instead of invalid.
         Files.newInputStream(site.conf()).close();
         Parsed file = parsed();
         Settings settings = file.settings();
@@ -135,7 +146,7 @@ final class ConfSource {
         return resolved;
     }
 
-    /** Without a scope, which means nothing to other machines. */
+    /** Formats an address without its IPv6 scope, which means nothing to other machines. */
     static String numeric(IpAddress address) {
         return IpAddress.ofBytes(address.toBytes()).toString();
     }
@@ -148,14 +159,17 @@ final class ConfSource {
         try (InputStream key = Files.newInputStream(file)) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update("quorate key fingerprint".getBytes(UTF_8));
-            // the engine uses no more of it
+            // corosync uses only the first 4096 bytes of the key.
             return HexFormat.of().formatHex(digest.digest(key.readNBytes(4096)), 0, FINGERPRINT_BYTES);
         } catch (NoSuchAlgorithmException everyJavaHasIt) {
             throw new IllegalStateException(everyJavaHasIt);
         }
     }
 
-    /** A key that somebody has typed may be guessed from its fingerprint. */
+    /**
+     * Returns whether the key is written in corosync.conf. Such a key gets no fingerprint, because a typed key could be
+     * guessed from it.
+     */
     private static boolean hasOwnKey(Site site) throws IOException {
         return Pattern.compile("(?m)^\\s*key\\s*:")
                 .matcher(Files.readString(site.conf(), ISO_8859_1))

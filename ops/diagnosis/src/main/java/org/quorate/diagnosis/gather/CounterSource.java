@@ -10,9 +10,9 @@ import org.quorate.client.Cluster;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.diagnosis.fact.Ring;
 
-/** What the engine counts of the ring, of its stalls and of its clients. */
+/** Reads corosync's statistics about the ring, its stalls and its clients. */
 final class CounterSource {
-    /** Those of cpg, which alone get messages without end. */
+    /** The key prefix of the CPG clients. Only they can receive an unlimited number of messages. */
     private static final String CLIENTS = "stats.ipcs.service2.";
 
     private static final int WATCHING_MS = 300;
@@ -39,7 +39,10 @@ final class CounterSource {
         return new Counters(values, stalls);
     }
 
-    /** Those for which messages wait, and that read none for a moment: one that is behind under load is not at fault. */
+    /**
+     * Returns the clients that have queued messages and read none during a short wait. A client that is merely behind
+     * under load is not at fault.
+     */
     static List<Ring.Client> deafClients(Cluster cluster) throws InterruptedException {
         SortedMap<String, CmapValue> all = cluster.statistics().entries(CLIENTS);
         List<String> behind = all.entrySet().stream()

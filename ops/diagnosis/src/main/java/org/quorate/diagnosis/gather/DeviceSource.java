@@ -19,14 +19,19 @@ import org.quorate.diagnosis.fact.Settings;
 import org.quorate.host.StandardPaths;
 import org.quorate.posix.net.NameResolver;
 
-/** The way to the quorum device's server, and this node's certificate for it. */
+/** Checks whether qnetd is reachable, and when this node's QDevice certificate expires. */
 final class DeviceSource {
     private static final int USUAL_PORT = 5403;
     private static final Path STORE = StandardPaths.QDEVICE_HOME.resolve("net/nssdb");
 
     private DeviceSource() {}
 
-    /** @param isAlive whether the device has its server; then that is not troubled with a connection, which it would log */
+    /**
+     * Runs the probe.
+     *
+     * @param isAlive whether the QDevice is connected to qnetd; in that case no test connection is made, because qnetd
+     *     would log it
+     */
     static QuorumDevice read(Settings settings, boolean isAlive, Budget budget) throws IOException {
         String host = settings.text("quorum.device.net.host");
         long given = settings.number("quorum.device.net.port");
@@ -42,7 +47,9 @@ final class DeviceSource {
                     budget.less(100).leftMs());
             return "";
         } catch (IOException e) {
-            return e instanceof UnknownHostException ? "the name is not known" : String.valueOf(e.getMessage());
+            return e instanceof UnknownHostException
+                    ? "the host name does not resolve"
+                    : String.valueOf(e.getMessage());
         }
     }
 

@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.Disk;
 import org.quorate.posix.process.Accounts;
 
-/** The disks under a node's state. A small file is written to each, at most every ten seconds while that is quick. */
+/**
+ * Probes the disks that hold a node's state by writing a small file to each. A disk that responds quickly is probed at
+ * most every ten seconds.
+ */
 final class DiskSource {
     private static final long QUICK_MS = 500;
     private static final Duration PAUSE = Duration.ofSeconds(10);
@@ -42,7 +45,7 @@ final class DiskSource {
     private Disk disk(Path directory, Budget budget) throws IOException {
         KernelFiles.Mounted mount = KernelFiles.mountOf(directory.toRealPath());
         File file = directory.toFile();
-        // root may use the reserve, too
+        // Root may also use the reserved blocks.
         long free = Accounts.effectiveUser() == 0 ? file.getFreeSpace() : file.getUsableSpace();
         boolean canTry = !mount.readOnly() && free > 0 && Files.isWritable(directory);
         return new Disk(
@@ -65,7 +68,7 @@ final class DiskSource {
         long beganMs = System.currentTimeMillis();
         long syncMs;
         try {
-            // by dd's own clock: starting it may take longer on a busy machine
+            // Use the time that dd reports, because starting dd can be slow on a busy machine.
             Matcher took = TOOK.matcher(Tool.output(budget, "sh", "-c", "exec 2>&1; " + PROBE, probe.toString()));
             syncMs = took.find() ? Math.round(1000 * Double.parseDouble(took.group(1))) : -1;
             tried.put(directory, new Tried(syncMs, Budget.of(syncMs < QUICK_MS ? PAUSE : Duration.ZERO)));

@@ -16,18 +16,20 @@ import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.net.EchoSocket;
 
-/** Measures the ways to other nodes by ICMP: in half a second, with some 80 packets each. */
+/**
+ * Measures the paths to other nodes with ICMP pings. It takes half a second and sends about 80 packets on each path.
+ */
 final class EchoSource {
     private static final int ROUNDS = 50;
     private static final int ROUND_MS = 8;
     private static final int PATIENCE_MS = 300;
-    /** Beside the interface's own. */
+    /** The packet sizes that are tried in addition to the interface's MTU. */
     private static final List<Integer> SIZES = List.of(9000, 1500, 1492, 1450, 1420, 1400, 1300, 1280, 576);
 
     private static final int TRIES_OF_A_SIZE = 3;
     private static final int MAX_PACKET_BYTES = 65_000;
 
-    /** One request. The size is 0 for a small one. */
+    /** One ping. The size is 0 for a small ping. */
     private record Request(Way way, int size) {}
 
     private final List<Way> ways;
@@ -58,7 +60,7 @@ final class EchoSource {
                     sockets.put(way.from(), EchoSocket.open(way.from(), mark));
                 }
             } catch (PosixException e) {
-                throw e.errno() == Errno.EPERM ? new IOException("only root may send echo requests", e) : e;
+                throw e.errno() == Errno.EPERM ? new IOException("sending pings requires root", e) : e;
             }
         }
     }
@@ -87,7 +89,7 @@ final class EchoSource {
                 .toList();
     }
 
-    /** One that the kernel does not take counts as lost. */
+    /** Sends a ping. A ping that the kernel refuses counts as lost. */
     private void send(Way way, int size) {
         int _ = Objects.requireNonNull(sockets.get(way.from())).send(way.to(), requests.size(), size);
         requests.add(new Request(way, size));

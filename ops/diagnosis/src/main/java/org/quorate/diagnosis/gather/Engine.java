@@ -11,11 +11,12 @@ import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
 
 /**
- * The way to a node's engine, through corosync's services, so it may be Quorate or corosync. Each key takes a round trip or two, which on a busy
- * machine are slow: so sources ask side by side, each by a connection of its own.
+ * Queries a node's daemon through corosync's IPC services, so the daemon may be Quorate or corosync. Each key takes one
+ * or two round trips, which are slow on a busy machine. The probes therefore run in parallel, each on its own
+ * connection.
  */
 final class Engine {
-    /** What is asked. */
+    /** A query to run on a connection. */
     @FunctionalInterface
     interface Question<T> {
         T ask(Cluster cluster) throws InterruptedException;
@@ -23,7 +24,7 @@ final class Engine {
 
     private Engine() {}
 
-    /** Empty if no engine listens. */
+    /** Runs the query, or returns an empty result if no daemon is listening. */
     static <T> Optional<T> ask(Site site, Budget budget, Question<T> question)
             throws IOException, InterruptedException {
         ConnectOptions options = ConnectOptions.DEFAULT
@@ -35,7 +36,7 @@ final class Engine {
                 practice == null ? Cluster.connect(options) : Cluster.connect(practice.sockets(), options)) {
             return Optional.of(question.ask(cluster));
         } catch (AccessDeniedException denied) {
-            throw new IOException("the engine tells it only to root", denied);
+            throw new IOException("querying corosync requires root", denied);
         } catch (ClusterTimeoutException late) {
             throw new Budget.Late();
         } catch (ClusterUnavailableException none) {

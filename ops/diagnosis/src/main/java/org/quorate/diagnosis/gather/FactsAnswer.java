@@ -3,9 +3,12 @@ package org.quorate.diagnosis.gather;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** What a node answers when another asks for its facts: these, between two readings of its clock. */
+/**
+ * The response to another node's query: this node's facts, with a timestamp from before and one from after their
+ * collection.
+ */
 public final class FactsAnswer {
-    /** Below {@code /api2/json}. */
+    /** The route, relative to {@code /api2/json}. */
     public static final String PATH = "/quorate/facts";
 
     private FactsAnswer() {}
@@ -16,7 +19,10 @@ public final class FactsAnswer {
         return answer.put("answered_ms", System.currentTimeMillis());
     }
 
-    /** The least difference of the clocks that explains an answer, since it was made after it was asked for, and before it came. */
+    /**
+     * Returns the smallest clock difference that is consistent with the response, given that it was created after the
+     * query was sent and before it was received.
+     */
     static long skewMs(JsonNode answer, long sentMs, long receivedMs) {
         long atMost = answer.path("asked_ms").asLong(sentMs) - sentMs;
         long atLeast = answer.path("answered_ms").asLong(receivedMs) - receivedMs;

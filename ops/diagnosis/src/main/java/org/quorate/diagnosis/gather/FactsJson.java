@@ -20,7 +20,10 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Event;
 import org.quorate.diagnosis.fact.NodeFacts;
 
-/** Facts as nodes send them. Members that a release does not know are ignored, and those that it misses are empty. */
+/**
+ * Converts facts to and from the JSON that nodes exchange. Unknown members are ignored, and missing members are read as
+ * empty.
+ */
 public final class FactsJson {
     public static final ObjectMapper MAPPER = mapper();
 
@@ -29,7 +32,7 @@ public final class FactsJson {
     private static ObjectMapper mapper() {
         ObjectMapper mapper = new ObjectMapper()
                 .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-                // components, and no methods that look like getters
+                // Serialize only record components, not methods that look like getters.
                 .setVisibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
@@ -50,10 +53,14 @@ public final class FactsJson {
         return MAPPER.valueToTree(facts);
     }
 
-    /** @throws IOException if these are no facts */
+    /**
+     * Parses the facts of a node.
+     *
+     * @throws IOException if the JSON does not contain valid facts
+     */
     public static NodeFacts read(JsonNode json) throws IOException {
         if (!json.isObject()) {
-            throw new IOException("the answer has no facts");
+            throw new IOException("the response contains no facts");
         }
         ObjectNode known = json.deepCopy();
         List<String> kinds = Stream.of(Event.Kind.values()).map(Enum::name).toList();
@@ -63,7 +70,7 @@ public final class FactsJson {
         try {
             return MAPPER.treeToValue(known, NodeFacts.class);
         } catch (JsonProcessingException e) {
-            throw new IOException("the answer is not understood: " + e.getOriginalMessage(), e);
+            throw new IOException("the response is malformed: " + e.getOriginalMessage(), e);
         }
     }
 }

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 
-/** Whether a rule, in the words of nftables, is about a new datagram of the ring on one way. */
+/** Determines whether a rule, in nftables syntax, matches a new UDP packet of the cluster on one path. */
 final class FilterMatch {
-    /** What, whether it is negated, and a value or a set of them. */
+    /** Matches one condition of a rule: the field, an optional negation, and a value or a set of values. */
     private static final Pattern TEST = Pattern.compile(
             "\\b(ip6? [sd]addr|(?:udp|tcp|th) [sd]port|[io]if(?:name)?|meta l4proto|ip protocol|ip6 nexthdr|ct state|icmp(?:v6)? type) (!= )?(\\{[^}]*}|\\S+)");
 
@@ -72,7 +72,7 @@ final class FilterMatch {
                     ? way.adapter().startsWith(value.replace("*", ""))
                     : way.adapter().equals(value);
         }
-        // with --numeric-protocol UDP is 17
+        // With --numeric-protocol, nft prints UDP as 17.
         return List.of("udp", "17", "new").contains(value);
     }
 
@@ -96,7 +96,11 @@ final class FilterMatch {
         return new BigInteger(1, address.toBytes());
     }
 
-    /** @param rule as iptables-save prints it behind the chain's name */
+    /**
+     * Translates an iptables rule into nftables syntax.
+     *
+     * @param rule the text that iptables-save prints after the chain name
+     */
     static String inNftablesWords(String rule) {
         Map<String, String> names = Map.of(
                 "-s",

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.FilterRule;
 
 /**
- * Finds the rules of the packet filter that may stop the ring's packets. It follows base chains from their first rule to their policy, and
- * takes a match that it does not understand as fulfilled by a rule that drops, and as not fulfilled by one that accepts. So it names
- * suspects, for links that are known to be bad.
+ * Finds the firewall rules that may drop cluster traffic. It follows each base chain from its first rule to its policy.
+ * A condition that it does not understand counts as matching in a rule that drops, and as not matching in a rule that
+ * accepts. The result is therefore a list of suspects, which is useful only for links that are known to be faulty.
  */
 final class FilterSource {
     private static final Pattern TABLE = Pattern.compile("table (\\S+) (\\S+) \\{.*");
@@ -38,7 +38,7 @@ final class FilterSource {
             filter.addNftables(
                     Tool.output(budget, "nft", "--handle", "--numeric-protocol", "--stateless", "list", "ruleset"));
         }
-        // asking would load its modules
+        // Running iptables-legacy-save would load its kernel modules, so check first whether it is in use.
         if (!KernelFiles.text(Path.of("/proc/net/ip_tables_names")).isEmpty() && Tool.exists("iptables-legacy-save")) {
             filter.addIptables(Tool.output(budget, "iptables-legacy-save", "-t", "filter"));
         }
@@ -68,7 +68,7 @@ final class FilterSource {
         }
     }
 
-    /** In the words of nftables, as far as they are read. */
+    /** Adds the rules of iptables-save, translating the parts that matter into nftables syntax. */
     void addIptables(String saved) {
         for (String line : saved.lines().toList()) {
             String[] words = line.split(" ", 3);
@@ -101,7 +101,7 @@ final class FilterSource {
         return rules;
     }
 
-    /** Whether a rule has decided. */
+    /** Follows a chain, and returns whether one of its rules gave a final verdict. */
     private boolean follow(Chain chain, Hook hook, Way way, List<FilterRule> suspects, int depth) {
         for (Line line : depth < MAX_DEPTH ? chains.getOrDefault(chain, List.of()) : List.<Line>of()) {
             FilterMatch match = new FilterMatch(line.text, way, hook.outgoing);

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Program;
 
-/** Finds out the facts of one node. Any thread may ask; those that ask together share the work. */
+/** Collects the facts of one node. It is thread-safe, and concurrent callers share one result. */
 public final class Gatherer {
-    /** What a node needs at most, so that the doctor has its answer in time. */
+    /** The time limit for collecting one node's facts, chosen so that the querying doctor gets the answer in time. */
     public static final Duration USUAL_BUDGET = Duration.ofMillis(2200);
 
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -22,7 +22,7 @@ public final class Gatherer {
         this.site = site;
     }
 
-    /** How long ago this process was started. */
+    /** Returns the time since this process started. */
     public static long processAgeMs() {
         return ProgramSource.program("", ProcessHandle.current().pid())
                 .map(Program::ageMs)
@@ -33,7 +33,7 @@ public final class Gatherer {
         return site;
     }
 
-    /** What has not answered within the budget is unknown. */
+    /** Collects the facts. A probe that does not finish within the budget is reported as unknown. */
     public NodeFacts gather(Duration budget) {
         return gather(budget, new ConfSource(site));
     }

@@ -10,11 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Small files below /proc and /sys, which come and go. */
+/** Reads small files below /proc and /sys, which can disappear at any time. */
 final class KernelFiles {
     private KernelFiles() {}
 
-    /** Stripped; empty if the kernel has none or does not tell, as with the carrier of an interface that is off. */
+    /**
+     * Returns the stripped content, or an empty string if the file is missing or unreadable, as the carrier file of an
+     * interface that is down is.
+     */
     static String text(Path file) {
         try {
             return new String(Files.readAllBytes(file), UTF_8).strip();
@@ -23,19 +26,19 @@ final class KernelFiles {
         }
     }
 
-    /** Of a line such as {@code VmRSS: 12 kB}; 0 if there is none. */
+    /** Returns the number in a line such as {@code VmRSS: 12 kB}, or 0 if there is no such line. */
     static long number(String text, String name) {
         Matcher line = Pattern.compile("(?m)^" + name + ":\\s+(\\d+)").matcher(text);
         return line.find() ? Long.parseLong(line.group(1)) : 0;
     }
 
-    /** Sorted; none if it is no directory. */
+    /** Returns the sorted names in a directory, or an empty list if it is not a directory. */
     static List<String> names(Path directory) {
         String[] names = directory.toFile().list();
         return names == null ? List.of() : Stream.of(names).sorted().toList();
     }
 
-    /** Where a link leads; empty if that is not told. */
+    /** Returns the target of a symbolic link, or an empty string if it cannot be read. */
     static String target(Path link) {
         try {
             return Files.readSymbolicLink(link).toString();
@@ -49,10 +52,10 @@ final class KernelFiles {
                 1000 * Double.parseDouble(text(Path.of("/proc/uptime")).split(" ")[0]));
     }
 
-    /** A mount of this process. */
+    /** A mount in the mount namespace of this process. */
     record Mounted(String point, String type, boolean readOnly) {}
 
-    /** The one that a path without links in it lies on; the path is not touched. */
+    /** Returns the mount that contains a path, without accessing the path. The path must not contain symbolic links. */
     static Mounted mountOf(Path path) {
         Mounted found = new Mounted("/", "", false);
         for (String line : text(Path.of("/proc/self/mounts")).lines().toList()) {

@@ -17,16 +17,19 @@ import org.quorate.diagnosis.history.CodedLine;
 import org.quorate.diagnosis.history.LogFormats;
 import org.quorate.host.StandardPaths;
 
-/** The engine's past: the history that Quorate keeps; of corosync its log file, or systemd's journal. */
+/**
+ * Reads the daemon's past log lines: from Quorate's event log or, for corosync, from its log file or the systemd
+ * journal.
+ */
 final class LogSource {
-    /** Of a log file, from its end. */
+    /** The maximum number of bytes that are read from the end of a log file. */
     private static final int MAX_BYTES = 1 << 20;
 
     private static final int MAX_JOURNAL_LINES = 5000;
 
     private LogSource() {}
 
-    /** The oldest first. */
+    /** Returns the log lines, oldest first. */
     static List<CodedLine> read(Site site, Settings settings, boolean isOriginal, Budget budget) throws IOException {
         Path state = site.stateDirectory(settings);
         if (!isOriginal && !Files.notExists(state.resolve("history"))) {

@@ -19,7 +19,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.host.HostName;
 
-/** The cluster that this machine belongs to. Any number of threads may use it. */
+/** Collects the facts of the cluster that this machine belongs to. It is thread-safe. */
 public final class MachineSurvey implements Survey {
     private final Gatherer gatherer;
     private final boolean asksOthers;
@@ -35,7 +35,8 @@ public final class MachineSurvey implements Survey {
         Map<Long, Future<Answer>> asked = new HashMap<>();
         ConfSource conf = new ConfSource(gatherer.site());
         Future<NodeFacts> gathering = Budget.begin("gathering", () -> ownFacts(conf, budget.less(100)));
-        // while this node looks at itself; those that only its engine or its tree knows are asked afterwards
+        // Query the nodes in corosync.conf while the local facts are being collected. Nodes that only the running
+        // corosync or /etc/pve knows are queried afterwards.
         Settings written = conf.settings();
         ask(written.nodes(), asked, budget);
         NodeFacts facts;
@@ -57,7 +58,10 @@ public final class MachineSurvey implements Survey {
         return new ClusterFacts(own, answers, null);
     }
 
-    /** Uses what asking another node takes, without a network: so that its classes are loaded, or get into an archive. */
+    /**
+     * Runs the code that queries another node, without using the network, so that its classes are loaded or recorded in
+     * the AOT cache.
+     */
     public static void rehearse(NodeFacts facts) {
         try {
             NodeFacts _ = FactsJson.read(
@@ -74,7 +78,7 @@ public final class MachineSurvey implements Survey {
     }
 
     private NodeFacts ownFacts(ConfSource conf, Budget budget) {
-        // a process that has just started is slower than a service
+        // Allow an extra second, because a process that has just started is slower than a service.
         return gatherer.gather(Collections.min(List.of(budget.left(), Gatherer.USUAL_BUDGET.plusSeconds(1))), conf);
     }
 
@@ -100,7 +104,7 @@ public final class MachineSurvey implements Survey {
         return HostName.withoutDomain(node.name()).equals(gatherer.site().nodeName());
     }
 
-    /** Each id once: all that the engine, the file or the tree has. */
+    /** Returns the nodes of the running configuration, corosync.conf and /etc/pve, each id once. */
     private static List<Settings.Listed> listed(NodeFacts facts, Settings written) {
         Map<Long, Settings.Listed> nodes = new TreeMap<>();
         Stream.of(
@@ -123,7 +127,10 @@ public final class MachineSurvey implements Survey {
                 .orElse(new Node(facts.nodeId(), facts.host(), facts));
     }
 
-    /** A machine that has been given to another cluster is no model for this one. */
+    /**
+     * Discards the facts of a machine that now belongs to another cluster, so that it cannot become the reference for
+     * this one.
+     */
     private static Answer unlessForeign(Answer answer, Node own) {
         Settings theirs =
                 answer.facts() == null ? Settings.NONE : answer.facts().written();
@@ -149,7 +156,7 @@ public final class MachineSurvey implements Survey {
         try {
             return asked != null
                     ? budget.await(asked)
-                    : new Answer(node.id(), node.name(), null, address, "not asked", 0);
+                    : new Answer(node.id(), node.name(), null, address, "not queried", 0);
         } catch (IOException e) {
             return new Answer(node.id(), node.name(), null, address, String.valueOf(e.getMessage()), 0);
         }

@@ -22,7 +22,10 @@ import org.quorate.diagnosis.history.CodedLine;
 import org.quorate.diagnosis.history.LogReading;
 import org.quorate.host.ProductVersion;
 
-/** One pass over the sources of a node's facts. It has three stages, of which each starts the probes that need the results of the one before. */
+/**
+ * Runs all probes of a node once. It has three stages, each of which starts the probes that need the results of the
+ * previous stage.
+ */
 final class NodeProbe {
     private static final int MAX_EVENTS = 2000;
     private static final int LOG_LINES = 60;
@@ -31,7 +34,7 @@ final class NodeProbe {
     /** The time that is reserved for the second stage, in case a name service hangs while corosync.conf is read. */
     private static final int SECOND_STAGE_MS = 700;
 
-    /** The probes that need nothing. */
+    /** The probes that depend on no other probe. */
     private record FirstStage(
             Asked<Optional<RingSource.Reading>> ring,
             Asked<Optional<CounterSource.Counters>> counters,
@@ -55,7 +58,11 @@ final class NodeProbe {
             Asked<List<Adapter>> adaptersWithShapers,
             Asked<Optional<QuorumDevice>> device) {}
 
-    /** @param listedId the node's id according to corosync.conf; 0 if it is unknown */
+    /**
+     * The results of the first stage that later probes need.
+     *
+     * @param listedId the node's id according to corosync.conf; 0 if it is unknown
+     */
     private record Setup(@Nullable Conf conf, long listedId, List<Program> programs) {
         Settings written() {
             return conf == null ? Settings.NONE : conf.settings();
@@ -90,7 +97,7 @@ final class NodeProbe {
         this.isMachine = site.practice() == null;
     }
 
-    /** Returns within the budget. What has not answered by then is listed as unknown. */
+    /** Runs the probes and returns within the budget. A probe that has not finished by then is listed as unknown. */
     NodeFacts run(ConfSource conf) {
         FirstStage first = startFirstStage(conf);
         SecondStage second = startSecondStage(first);
@@ -100,8 +107,8 @@ final class NodeProbe {
     private FirstStage startFirstStage(ConfSource conf) {
         return new FirstStage(
                 sources.ask(NodeFacts.RING, () -> Engine.ask(site, early, cluster -> RingSource.read(cluster, early))),
-                sources.ask("the engine's counters", () -> Engine.ask(site, whole, CounterSource::counters)),
-                sources.ask("the engine's clients", () -> Engine.ask(site, whole, CounterSource::deafClients)),
+                sources.ask(NodeFacts.COUNTERS, () -> Engine.ask(site, whole, CounterSource::counters)),
+                sources.ask(NodeFacts.CLIENTS, () -> Engine.ask(site, whole, CounterSource::deafClients)),
                 sources.ask(NodeFacts.CONF, conf::read),
                 sources.ask(NodeFacts.TREE, () -> TreeSource.read(site, whole)),
                 sources.askIf(isMachine, NodeFacts.UNITS, () -> UnitSource.read(whole), List.of()),
@@ -122,8 +129,8 @@ final class NodeProbe {
                         "loss, latency and MTU",
                         () -> EchoSource.read(setup.ways(), early),
                         List.of()),
-                // The systemd journal is slow, so it is read early. Quorate's own history is read last, so that it has
-                // what led to the ring.
+                // The systemd journal is slow, so it is read early. Quorate's own event log is read last, so that it
+                // includes the events that led to the current ring.
                 sources.askIf(setup.runsCorosync(), NodeFacts.HISTORY, () -> readLog(setup), List.of()),
                 sources.ask(
                         "the disks",
@@ -135,7 +142,7 @@ final class NodeProbe {
         Setup setup = second.setup();
         Optional<RingSource.Reading> running = first.ring().or(Optional.empty(), early);
         if (running.isEmpty() && setup.runsEngine()) {
-            sources.note(NodeFacts.RING, "its process runs, and takes no client");
+            sources.note(NodeFacts.RING, "the process is running, but does not accept connections");
         }
         Ring ring = running.map(RingSource.Reading::ring).orElse(null);
         List<Echo> echoes = second.echoes().or(List.of(), early);
@@ -146,7 +153,7 @@ final class NodeProbe {
                 echoes,
                 adapters,
                 sources.askIf(isBad, "the firewall", () -> FilterSource.read(setup.ways(), whole), List.of()),
-                sources.askIf(isBad, "the queues", () -> AdapterSource.withShapers(adapters, whole), adapters),
+                sources.askIf(isBad, NodeFacts.QDISCS, () -> AdapterSource.withShapers(adapters, whole), adapters),
                 sources.askIf(
                         setup.written().hasDevice(),
                         "the quorum device",

@@ -14,14 +14,16 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.Node;
 import org.quorate.diagnosis.fact.NodeFacts;
 
-/** A cluster of {@code quorate up}, all of whose nodes are on this machine. */
+/** Collects the facts of a local cluster ({@code quorate up}), all of whose nodes run on this machine. */
 public final class PracticeSurvey implements Survey {
     private final SortedMap<Long, Gatherer> gatherers;
     private final long ownId;
     private final String option;
 
     /**
-     * @param gatherers by node id
+     * Creates the collector.
+     *
+     * @param gatherers the collector of each node, by node id
      * @param option see {@link ClusterFacts#practice}
      */
     public PracticeSurvey(SortedMap<Long, Gatherer> gatherers, long ownId, String option) {

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import org.quorate.diagnosis.fact.Machine;
 import org.quorate.diagnosis.fact.Program;
 
-/** The processes of a node, and the machine that they run on. */
+/** Reads the state of a node's processes, and of the machine that they run on. */
 final class ProgramSource {
     private static final Path PROC = Path.of("/proc");
     /** USER_HZ is 100 on every architecture that Quorate runs on. */
     private static final int TICK_MS = 10;
 
-    // fields of /proc/PID/stat, counted from the state
+    // These are field numbers in /proc/PID/stat, counted from the state field.
     private static final int USER_TICKS = 11;
     private static final int SYSTEM_TICKS = 12;
     private static final int START_TICKS = 19;
@@ -34,7 +34,10 @@ final class ProgramSource {
         return !ofThisMachine(List.of(name)).isEmpty();
     }
 
-    /** Not those of containers, which have networks of their own. */
+    /**
+     * Returns the pids of the named processes. Processes in containers, which have their own network namespace, are
+     * ignored.
+     */
     private static Map<String, Long> ofThisMachine(List<String> names) {
         String network = KernelFiles.target(PROC.resolve("self/ns/net"));
         Map<String, Long> pids = new TreeMap<>();

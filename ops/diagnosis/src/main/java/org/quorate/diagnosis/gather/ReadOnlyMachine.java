@@ -12,7 +12,10 @@ import org.quorate.config.host.SystemError;
 import org.quorate.host.LocalMachine;
 import org.quorate.host.StandardPaths;
 
-/** This machine for reading a configuration without a trace: no log file is made, and each name is asked for once. */
+/**
+ * A host environment for reading a configuration without side effects: it creates no log file, and resolves each name
+ * only once.
+ */
 public final class ReadOnlyMachine implements HostEnvironment {
     private final LocalMachine machine;
     private final Map<String, byte[]> given;
@@ -28,7 +31,7 @@ public final class ReadOnlyMachine implements HostEnvironment {
         this.given = given;
     }
 
-    /** One on which a file has this content. */
+    /** Returns an environment in which the file at {@code path} has this content. */
     static ReadOnlyMachine with(String path, byte[] content) {
         return new ReadOnlyMachine(new LocalMachine(null, null), Map.of(path, content));
     }
@@ -46,7 +49,7 @@ public final class ReadOnlyMachine implements HostEnvironment {
 
     @Override
     public @Nullable SystemError enterDirectory(String directory) {
-        // systemd makes the usual one at each start
+        // systemd creates the default state directory at each start.
         return directory.equals(StandardPaths.COROSYNC_STATE.toString()) ? null : machine.enterDirectory(directory);
     }
 

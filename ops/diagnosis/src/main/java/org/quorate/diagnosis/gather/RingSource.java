@@ -18,10 +18,10 @@ import org.quorate.diagnosis.fact.Link;
 import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Settings;
 
-/** The engine's settings, ring, votes and links. */
+/** Reads the running configuration, the membership, the votes and the links from corosync. */
 final class RingSource {
     private static final List<String> SECTIONS = List.of("totem.", "nodelist.", "quorum.");
-    /** Beyond a ping interval, for knet looks at the time every 200 ms. */
+    /** The time to wait in addition to a ping interval, because knet checks its timers only every 200 ms. */
     private static final int PING_SLACK_MS = 250;
 
     record Reading(Ring ring, long localId) {
@@ -48,7 +48,7 @@ final class RingSource {
         this.statistics = cluster.statistics();
     }
 
-    /** Without what {@link CounterSource} tells. */
+    /** Reads everything except the statistics that {@link CounterSource} provides. */
     static Reading read(Cluster cluster, Budget budget) throws InterruptedException {
         return new RingSource(cluster).read(budget);
     }
@@ -78,7 +78,7 @@ final class RingSource {
         return new Reading(ring, localId);
     }
 
-    /** The original's names end with a zero byte, which belongs to them. */
+    /** Returns the member nodes of a process group. The group names of pmxcfs include a trailing zero byte. */
     private List<Long> groupMembers(String group) {
         return unsigned(cluster.members(group + '\0').stream().map(Member::nodeId));
     }
@@ -149,7 +149,10 @@ final class RingSource {
         return statistics.get(key).map(CmapValue::asLong).orElse(0L);
     }
 
-    /** If the other's pings arrive, only one direction is dead. That none does is known only after a whole interval. */
+    /**
+     * Watches the links that are down for incoming pings. If the other node's pings arrive, only one direction is
+     * broken. It takes a full ping interval to be sure that none arrive.
+     */
     private List<Link> listenOnThoseDown(List<Link> links, Settings settings, long sampledNanos, Budget budget)
             throws InterruptedException {
         long neededMs = links.stream()
@@ -169,7 +172,7 @@ final class RingSource {
     private Link again(Link link, boolean hasWaited) {
         String prefix = prefix(link.node(), link.link());
         boolean heard = statistic(prefix + "rx_ping_packets") > link.pingsReceived();
-        // one that gets pongs is coming up
+        // A link that receives pongs is coming up.
         boolean answered = statistic(prefix + "rx_pong_packets") > link.pongsReceived();
         return new Link(
                 link.node(),

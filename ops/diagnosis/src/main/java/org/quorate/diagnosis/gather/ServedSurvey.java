@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.concurrent.Future;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
-/** Has a {@link SurveyServer} do the work; where none answers at once, does it here. */
+/**
+ * Gets the cluster's facts from a {@link SurveyServer}. If no server answers promptly, it collects them in this
+ * process.
+ */
 public final class ServedSurvey implements Survey {
     private static final Duration GREETING = Duration.ofMillis(700);
-    /** For the answer's way. */
+    /** The time that is reserved for transferring the answer. */
     private static final int MARGIN_MS = 200;
 
     private final Path socket;
@@ -38,7 +41,7 @@ public final class ServedSurvey implements Survey {
             if (Budget.of(GREETING).await(Budget.begin("greeting", () -> ask(server, budget) ? in.read() : -1))
                     == '\n') {
                 Future<byte[]> answer = Budget.begin("answer", in::readAllBytes);
-                // Jackson gets to know the records meanwhile
+                // Creating the reader now lets Jackson analyze the records while the server works.
                 var reader = FactsJson.MAPPER.readerFor(ClusterFacts.class);
                 return reader.readValue(budget.less(-2 * MARGIN_MS).await(answer));
             }
@@ -56,7 +59,7 @@ public final class ServedSurvey implements Survey {
         return server.write(request.flip()) == SurveyServer.REQUEST_BYTES;
     }
 
-    /** If the service has ended in the middle, a late answer is better than none. */
+    /** Returns the time limit for the fallback. If the service exited halfway, a late answer is better than none. */
     private static Duration rest(Budget budget) {
         return Collections.max(List.of(budget.left(), Gatherer.USUAL_BUDGET));
     }

@@ -11,27 +11,29 @@ import org.quorate.host.LocalMachine;
 import org.quorate.host.StandardPaths;
 
 /**
- * Where one node keeps its things.
+ * The locations of one node's files.
  *
- * @param database of the cluster file system
+ * @param database the pmxcfs database
  * @param practice {@code null} for the machine's own node
  */
 public record Site(
         Path conf, Path mount, Path database, @Nullable Practice practice) {
     /**
-     * A node of {@code quorate up}. What belongs to the machine is not looked at for it.
+     * A node of a local cluster ({@code quorate up}). Machine-wide facts are not collected for it.
      *
-     * @param sockets of its clients
-     * @param pids of those of its programs that run, by {@link Program#name}
+     * @param sockets the directory of its client sockets
+     * @param pids the pids of its running processes, by {@link Program#name}
      */
     public record Practice(String name, Path sockets, Path state, Supplier<Map<String, Long>> pids) {}
 
-    /** The node that this machine is. */
+    /** Returns the paths of the machine's own node. */
     public static Site machine() {
         return machine(StandardPaths.COROSYNC_CONF);
     }
 
-    /** The same, if its engine is started with another file. */
+    /**
+     * Returns the paths of the machine's own node, for a corosync that is started with a different configuration file.
+     */
     public static Site machine(Path conf) {
         return new Site(conf, StandardPaths.ETC_PVE, StandardPaths.PMXCFS_STATE.resolve("config.db"), null);
     }

@@ -10,12 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Asks sources of facts side by side. One that hangs is not asked again until it has returned, so that threads do not pile up. */
+/**
+ * Runs probes in parallel. A probe that hangs is not started again until it has returned, so that threads do not pile
+ * up.
+ */
 final class Sources {
     private final Map<String, Future<?>> running = new HashMap<>();
     private final Map<String, String> unknown = new TreeMap<>();
 
-    /** One question under way. */
+    /** A probe that has been started. */
     final class Asked<T> {
         private final String what;
         private final Future<T> answer;
@@ -25,7 +28,7 @@ final class Sources {
             this.answer = answer;
         }
 
-        /** {@code null} if it is unknown, which is noted. */
+        /** Returns the result or, if the probe fails or times out, records it as unknown and returns {@code null}. */
         @Nullable
         T orNull(Budget budget) {
             try {
@@ -51,17 +54,17 @@ final class Sources {
         return new Asked<>(what, answer);
     }
 
-    /** Asks only if there can be an answer, and otherwise answers with {@code nothing}, without starting a thread. */
+    /** Starts the probe if it applies. Otherwise its result is {@code nothing}, and no thread is started. */
     <T> Asked<T> askIf(boolean applies, String what, Callable<T> question, T nothing) {
         return applies ? ask(what, question) : new Asked<>(what, CompletableFuture.completedFuture(nothing));
     }
 
-    /** Unless there is a reason already. */
+    /** Records something as unknown, unless a reason is already recorded for it. */
     void note(String what, String reason) {
         unknown.putIfAbsent(what, reason);
     }
 
-    /** What has stayed unknown since the last call. */
+    /** Returns and clears everything that has been recorded as unknown since the last call. */
     Map<String, String> takeUnknown() {
         Map<String, String> all = new TreeMap<>(unknown);
         unknown.clear();

@@ -3,8 +3,11 @@ package org.quorate.diagnosis.gather;
 import java.time.Duration;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
-/** A way to the facts of a cluster. One thread at a time may use it, again and again. */
+/** Collects the facts of a cluster. An instance can be used repeatedly, by one thread at a time. */
 public interface Survey {
-    /** Asks all nodes, and returns within the budget. Takes 1 s if all is well; with less than 3 s much may stay unknown. */
+    /**
+     * Queries all nodes and returns within the budget. This takes 1 s in a healthy cluster. With a budget below 3 s,
+     * many facts may remain unknown.
+     */
     ClusterFacts take(Duration budget);
 }

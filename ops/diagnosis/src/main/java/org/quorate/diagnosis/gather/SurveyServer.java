@@ -18,19 +18,19 @@ import java.util.function.Function;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
 /**
- * Surveys the cluster for commands of this machine. A process that has just started needs seconds for native calls and TLS, which a service has
- * behind it; and the service may look where its caller may not.
+ * Collects the cluster's facts on behalf of commands on this machine. A new process needs seconds to set up native
+ * calls and TLS, which a running service has already done. The service also has privileges that its caller may lack.
  *
- * <p>The caller sends a byte, 1 to have other nodes asked, and its budget in ms as four. The answer is a line end at once, then the
- * {@link ClusterFacts} as JSON.
+ * <p>The caller sends one byte (1 if other nodes are to be queried), then its budget in ms as four bytes. The server
+ * sends a newline immediately, then the {@link ClusterFacts} as JSON.
  */
 public final class SurveyServer {
-    /** Where the machine's service listens. */
+    /** The socket on which the machine's service listens. */
     public static final Path SOCKET = Path.of("/run/quorate/doctor.sock");
 
     static final int REQUEST_BYTES = 5;
 
-    /** Whoever comes beyond that is sent away, and looks for himself. */
+    /** The maximum number of concurrent callers. Any further caller is disconnected, and collects the facts itself. */
     private static final int MOST_AT_ONCE = 4;
 
     private static final int MAX_BUDGET_MS = 10_000;
@@ -39,13 +39,17 @@ public final class SurveyServer {
     private final Consumer<String> complaints;
     private final Semaphore places = new Semaphore(MOST_AT_ONCE);
 
-    /** @param surveys by whether other nodes are to be asked; any number of threads use them */
+    /**
+     * Creates a server.
+     *
+     * @param surveys returns a thread-safe collector, given whether other nodes are to be queried
+     */
     public SurveyServer(Function<Boolean, Survey> surveys, Consumer<String> complaints) {
         this.surveys = surveys;
         this.complaints = complaints;
     }
 
-    /** Serves in threads of its own until the channel is closed. */
+    /** Starts serving in background threads until the returned channel is closed. */
     public ServerSocketChannel listen(Path socket, boolean isForAllUsers) throws IOException {
         Files.deleteIfExists(socket);
         ServerSocketChannel server =
@@ -68,18 +72,18 @@ public final class SurveyServer {
             }
         } catch (IOException e) {
             if (server.isOpen()) {
-                complaints.accept("the doctor is no longer served: " + e.getMessage());
+                complaints.accept("the socket for 'quorate doctor' no longer accepts connections: " + e.getMessage());
             }
         }
     }
 
     private void serve(SocketChannel caller) {
         try (caller) {
-            // closing ends a read or write that waits for a caller who has stopped
+            // The timeout closes the channel, which ends a read or write that is waiting for a stopped caller.
             long _ =
                     Budget.of(Duration.ofMillis(2 * MAX_BUDGET_MS)).await(Budget.begin("survey", () -> answer(caller)));
         } catch (IOException callerIsGone) {
-            // he looks for himself then
+            // The caller then collects the facts itself.
         } finally {
             places.release();
         }

@@ -12,13 +12,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.host.Subprocess;
 
-/** Runs a program of the machine for what it prints. What may hang in the kernel is left to one, for a thread of ours could not be ended. */
+/**
+ * Runs an external program and returns its output. Anything that may hang in the kernel is run this way, because a
+ * thread of this process could not be killed.
+ */
 final class Tool {
     static final int MAX_OUTPUT_BYTES = Subprocess.MAX_OUTPUT_BYTES;
 
     private static final List<String> DIRECTORIES = List.of("/usr/sbin", "/usr/bin", "/sbin", "/bin");
 
-    /** The children of programs that were ended, by the last argument. */
+    /** The child processes of programs that timed out, by the program's last argument. */
     private static final Map<String, List<ProcessHandle>> GIVEN_UP = new ConcurrentHashMap<>();
 
     private Tool() {}
@@ -34,7 +37,10 @@ final class Tool {
                 .findFirst();
     }
 
-    /** Whether one that was given up with this argument still waits in the kernel. Another would only wait beside it. */
+    /**
+     * Returns whether a program that timed out with this last argument is still blocked in the kernel. A second one
+     * would only block as well.
+     */
     static boolean isStuckOn(String argument) {
         forgetExited();
         return isRemembered(argument);
@@ -49,13 +55,18 @@ final class Tool {
         GIVEN_UP.values().removeIf(processes -> processes.stream().noneMatch(Tool::waitsInKernel));
     }
 
-    /** Not one that is dead, and has not been fetched by its parent. */
+    /** Returns whether the process is sleeping in the kernel. A zombie does not count. */
     private static boolean waitsInKernel(ProcessHandle process) {
         return process.isAlive()
                 && KernelFiles.text(Path.of("/proc/" + process.pid() + "/stat")).matches("(?s).*\\) [DS] .*");
     }
 
-    /** @throws IOException if it fails, with its last words; {@link Budget.Late} if it has to be ended */
+    /**
+     * Runs a program and returns its standard output.
+     *
+     * @throws IOException with the last line of its error output if it fails; a {@link Budget.Late} if it times out and
+     *     is killed
+     */
     static String output(Budget budget, String name, String... arguments) throws IOException {
         forgetExited();
         Path program = path(name).orElseThrow(() -> new IOException(name + " is not installed"));
@@ -71,7 +82,7 @@ final class Tool {
         }
         if (ending.status() != 0) {
             List<String> lines = ending.errors().lines().toList();
-            throw new IOException(lines.isEmpty() ? name + " has ended with " + ending.status() : lines.getLast());
+            throw new IOException(lines.isEmpty() ? name + " exited with status " + ending.status() : lines.getLast());
         }
         return new String(ending.output(), UTF_8);
     }

@@ -11,10 +11,16 @@ import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Tree;
 import org.quorate.host.StandardPaths;
 
-/** Looks at the cluster file system through its mount, be it Quorate's or the original. */
+/**
+ * Inspects the cluster file system through its mount, so it works with both Quorate's pmxcfs and that of Proxmox VE.
+ */
 final class TreeSource {
     private static final String SEPARATOR = "\0";
-    /** The time is kept by a process that has started, which on a busy machine takes long. The mode of the link tells of quorum. What is missing or closed to this user is left out. */
+    /**
+     * The script that reads the mount. It applies the timeout itself, because starting a process can take long on a
+     * busy machine. The mode of the link {@code local} shows whether the node has quorum. Files that are missing or
+     * unreadable for this user are skipped.
+     */
     private static final String SCRIPT = """
             timeout 1.2 cat "$0/.members" >/dev/null || { [ $? = 124 ] && echo silent; exit; }
             cd "$0" && stat -c %A local && printf '\\0' && cat .members || exit
@@ -32,7 +38,7 @@ final class TreeSource {
         boolean isMounted =
                 mount.point().equals(site.mount().toString()) && mount.type().startsWith("fuse");
         if (!isMounted) {
-            // a practice cluster does without a mount where there is no FUSE
+            // A local cluster runs without a mount where FUSE is unavailable.
             return site.practice() == null && Files.exists(site.database())
                     ? Optional.of(closed(site, Tree.State.NOT_MOUNTED))
                     : Optional.empty();
@@ -55,7 +61,7 @@ final class TreeSource {
 
     private static Tree open(Site site, String[] parts) throws IOException {
         if (parts.length != 6) {
-            throw new IOException("a file of " + site.mount() + " has a zero byte");
+            throw new IOException("a file in " + site.mount() + " contains a zero byte");
         }
         Map<String, Boolean> online = new TreeMap<>();
         FactsJson.MAPPER
@@ -114,7 +120,10 @@ final class TreeSource {
                 .count();
     }
 
-    /** A command or the service has the machine's lock. It is not opened: closing it would end this process's own hold. */
+    /**
+     * Returns whether a command or the service holds the machine's pvecm lock. The lock file is not opened, because
+     * closing it would release a lock that this process holds.
+     */
     private static boolean isChanging() {
         try {
             String inode = ":" + Files.getAttribute(StandardPaths.PVECM_LOCK, "unix:ino") + ' ';

@@ -11,9 +11,9 @@ import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Unit;
 import org.quorate.host.StandardPaths;
 
-/** What systemd says of the cluster's services. */
+/** Queries systemd for the state of the cluster's services. */
 final class UnitSource {
-    /** In the order in which they are started. */
+    /** The units, in the order in which they are started. */
     private static final List<String> NAMES = List.of(
             Unit.FILES,
             Unit.ENGINE,
@@ -39,7 +39,7 @@ final class UnitSource {
         }
         String[] words =
                 Stream.concat(Stream.of("show", PROPERTIES), NAMES.stream()).toArray(String[]::new);
-        // Java's nanoTime is CLOCK_MONOTONIC, as systemd's
+        // Java's nanoTime uses CLOCK_MONOTONIC, as systemd's timestamps do.
         return parse(Tool.output(budget, "systemctl", words), System.nanoTime() / 1000);
     }
 

@@ -10,9 +10,9 @@ import org.quorate.diagnosis.fact.Settings;
 import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.Interfaces;
 
-/** From this node to another on one link, by numeric addresses. */
+/** The path from this node to another node over one link, with numeric addresses. */
 record Way(long node, int link, IpAddress from, IpAddress to, long port, String adapter, int mtu) {
-    /** Those whose local address this machine has. */
+    /** Returns the paths whose local address exists on this machine. */
     static List<Way> all(Conf conf, long localId) throws IOException {
         List<InterfaceAddress> own = Interfaces.addresses();
         Map<Integer, String> local = conf.settings()

@@ -1,4 +1,4 @@
-/** Finds facts out: from this machine, its daemons and other nodes, each within a time. */
+/** Collects facts from this machine, its daemons and other nodes. Every probe has a timeout. */
 @NullMarked
 package org.quorate.diagnosis.gather;
 

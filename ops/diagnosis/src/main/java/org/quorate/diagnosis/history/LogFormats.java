@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.quorate.base.log.EventData;
 import org.quorate.diagnosis.fact.LogLine;
 
-/** The three forms in which an engine's past is found. Lines of another form, as one that a crash has cut, are left out. */
+/**
+ * Parses the three formats in which the daemon's log is stored. Lines in any other format, such as a line that a crash
+ * has truncated, are skipped.
+ */
 public final class LogFormats {
     private static final Pattern HISTORY = Pattern.compile("(\\d{1,18}) ([a-z]+) (.*)");
     private static final Pattern HISTORY_DATA = Pattern.compile("(\\d{1,18}) @(.*)");
@@ -49,7 +52,7 @@ public final class LogFormats {
         return lines;
     }
 
-    /** A log file. Its lines have no year: each is of the last twelve months. */
+    /** Parses a corosync log file. Its lines have no year, so each is assumed to be from the last twelve months. */
     public static List<LogLine> file(String text, ZonedDateTime now) {
         return matches(FILE, text)
                 .filter(line -> !line.group(3).equals("debug"))
@@ -76,7 +79,7 @@ public final class LogFormats {
         }
     }
 
-    /** What {@code journalctl --output=short-unix} prints, which has no levels. */
+    /** Parses the output of {@code journalctl --output=short-unix}, which has no log levels. */
     public static List<LogLine> journal(String text) {
         return matches(JOURNAL, text)
                 .map(line -> new LogLine(Long.parseLong(line.group(1) + line.group(2)), "", line.group(3)))

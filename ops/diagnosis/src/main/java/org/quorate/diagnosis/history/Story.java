@@ -18,23 +18,30 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.diagnosis.finding.Severity;
 
-/** The events of all nodes in one time line and in plain sentences. What several nodes saw together is told once. */
+/**
+ * Merges the events of all nodes into one timeline of plain sentences. An event that several nodes saw together appears
+ * once.
+ */
 public final class Story {
-    /** Within this, equal events of different nodes are one. */
+    /** Equal events from different nodes are merged if they are within this time of each other. */
     private static final long TOGETHER_MS = 3000;
-    /** Links come up and find their MTU after every start. */
+    /**
+     * The time after a start in which MTU changes are not reported, because links discover their MTU after every start.
+     */
     private static final long SETTLING_MS = 30_000;
 
     /**
-     * @param atMs by the asker's clock, since 1970
-     * @param nodes that have told of it
+     * An entry of the timeline.
+     *
+     * @param atMs the time by the local clock, in ms since the epoch
+     * @param nodes the nodes that logged the event
      */
     public record Entry(long atMs, Severity severity, List<Long> nodes, String text) {}
 
     private record Seen(long atMs, long node, Event event) {}
 
     private final ClusterFacts cluster;
-    /** The first MTU of a link is no change. */
+    /** The links whose MTU has been seen. The first MTU of a link is not a change. */
     private final Set<List<Long>> measured = new HashSet<>();
 
     private final List<Seen> seen = new ArrayList<>();
@@ -51,12 +58,12 @@ public final class Story {
         seen.sort(Comparator.comparingLong(Seen::atMs));
     }
 
-    /** The oldest first. */
+    /** Returns the timeline, oldest entry first. */
     public static List<Entry> of(ClusterFacts cluster) {
         return new Story(cluster).tell();
     }
 
-    /** The nodes whose part is not known, with the reason. */
+    /** Returns the nodes whose events could not be read, with the reason. */
     public static Map<Long, String> missing(ClusterFacts cluster) {
         Map<Long, String> missing = new TreeMap<>();
         for (Answer answer : cluster.answers()) {
@@ -132,27 +139,30 @@ public final class Story {
             default -> Severity.NOTE;
         };
         String text = switch (event.kind()) {
-            case STARTED -> "The engine started on " + who + '.';
-            case STOPPED -> "The engine was stopped on " + who + '.';
+            case STARTED -> "corosync started on " + who + '.';
+            case STOPPED -> "corosync was stopped on " + who + '.';
             case RING -> ring(group, nodes);
-            case QUORATE -> who + " got quorum.";
-            case NOT_QUORATE -> who + " lost quorum, and could not write.";
+            case QUORATE -> who + " gained quorum.";
+            case NOT_QUORATE -> who + " lost quorum and became read-only.";
             case LINK_DOWN -> "Link " + event.link() + " went down " + ends(group) + '.';
-            case LINK_UP -> "Link " + event.link() + " came back " + ends(group) + '.';
+            case LINK_UP -> "Link " + event.link() + " came back up " + ends(group) + '.';
             case MTU ->
-                "Link " + event.link() + " changed to packets of " + event.amount() + " bytes " + ends(group) + '.';
-            case RELOADED -> who + " read corosync.conf again.";
+                "The data MTU of link " + event.link() + " changed to " + event.amount() + " bytes " + ends(group)
+                        + '.';
+            case RELOADED -> who + " reloaded corosync.conf.";
             case STALLED ->
-                who + " stood still for " + Words.duration(event.amount()) + " until now: its engine got no processor.";
+                who + " resumed after a stall of " + Words.duration(event.amount())
+                        + ", in which corosync got no CPU time.";
             case TOKEN_LATE -> who + " had waited " + Words.duration(event.amount()) + " for the token.";
             case REJECTED ->
-                who + " began to reject packets from " + event.text() + ": their key, cipher or node list is another.";
+                who + " began to reject packets from " + event.text()
+                        + ": the sender has a different authkey, cipher or node list.";
             case PROBLEM, TOKEN_TIMES -> who + " logged: " + event.text();
         };
         return new Entry(group.getFirst().atMs, severity, nodes, Words.printable(text));
     }
 
-    /** The most telling of those that its members have. */
+    /** Returns the most specific cause that any member of the ring has logged. */
     private static String cause(List<Seen> group) {
         return Stream.of("gone", "silent", "token-timeout", "failure", "leave", "join")
                 .filter(cause ->
@@ -162,7 +172,7 @@ public final class Story {
     }
 
     private String ring(List<Seen> group, List<Long> nodes) {
-        // those who come see the others come, so the smaller side is the news
+        // Each side of a merge sees the other side join, so report the smaller side as the one that joined.
         List<Long> joined = group.stream()
                 .map(each -> each.event.joined())
                 .min(Comparator.comparingInt(List<Long>::size)
@@ -177,23 +187,26 @@ public final class Story {
         String others = names(nodes.stream().filter(id -> !joined.contains(id)));
         String why = switch (cause(group)) {
             case "gone" -> ", whose daemon had crashed";
-            case "silent" -> ", which had answered nothing for too long";
+            case "silent" -> ", which had been unresponsive for too long";
             case "token-timeout" -> ", after the token was lost";
             case "failure" -> ", which had failed";
-            case "leave" -> ", which had left in order";
+            case "leave" -> ", which had left cleanly";
             default -> "";
         };
         if (!left.isEmpty()) {
-            return members + " went on without " + names(left.stream()) + why + " (ring "
+            return members + " continued without " + names(left.stream()) + why + " (ring "
                     + group.getFirst().event.text() + ").";
         }
         return (joined.isEmpty()
-                        ? members + " formed their ring anew" + why
+                        ? members + " formed a new ring with the same members" + why
                         : names(joined.stream()) + " joined " + (others.isEmpty() ? "the others" : others))
                 + " (ring " + group.getFirst().event.text() + ").";
     }
 
-    /** Such as "between a and b", or "between a and b, c" if one node is at the end of all. */
+    /**
+     * Describes the ends of a link, as "between a and b", or as "from a to b and c" if all pairs have one node in
+     * common.
+     */
     private String ends(List<Seen> group) {
         Set<Set<Long>> pairs = group.stream()
                 .map(each -> Set.copyOf(List.of(each.node, each.event.node())))

@@ -1,4 +1,4 @@
-/** Events from lines of a log, and the story that they tell. */
+/** Extracts events from log lines, and merges the events of all nodes into one timeline. */
 @NullMarked
 package org.quorate.diagnosis.history;
 

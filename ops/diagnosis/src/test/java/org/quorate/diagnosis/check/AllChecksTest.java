@@ -16,14 +16,14 @@ import org.quorate.diagnosis.Report;
 import org.quorate.diagnosis.finding.Check;
 import org.quorate.diagnosis.gather.FactsJson;
 
-/** What holds for every check. */
+/** Tests the rules that apply to every check. */
 class AllChecksTest {
     private static final Path MANUAL = Path.of("../../docs/reference/findings.md");
     private static final String HEAD = """
             # Findings
 
-            What each code of [`quorate doctor`](../operating/doctor.md) means. `quorate explain CODE` prints the same. This page is
-            [made from the code](../../CONTRIBUTING.md#add-a-check-of-the-doctor).
+            This page explains each finding code of [`quorate doctor`](../operating/doctor.md). `quorate explain CODE` prints the same text.
+            The page is [generated from the code](../../CONTRIBUTING.md#add-a-check-of-the-doctor).
             """;
 
     @Test
@@ -61,7 +61,7 @@ class AllChecksTest {
         }
     }
 
-    /** A node of another release may leave out anything. */
+    /** A node of another release may omit any member. */
     @Test
     void noCheckFailsOnFactsThatLackAMember() {
         FactsJson.write(new Ward(3).facts().own().facts()).fieldNames().forEachRemaining(member -> {

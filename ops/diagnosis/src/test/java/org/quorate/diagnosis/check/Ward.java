@@ -44,7 +44,7 @@ import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.gather.FactsJson;
 import org.quorate.diagnosis.history.LogReading;
 
-/** The facts of a healthy cluster with two links, which a test makes sick. Node 1 asks. */
+/** Builds the facts of a healthy cluster with two links, into which a test injects faults. Node 1 is the local node. */
 public final class Ward {
     public static final long NOW = 1_800_000_000_000L;
     public static final String RESTART = " && systemctl restart corosync";
@@ -195,7 +195,11 @@ public final class Ward {
         return Objects.requireNonNull(nodes.get(id));
     }
 
-    /** @param pointer into the facts as JSON */
+    /**
+     * Sets one value in a node's facts.
+     *
+     * @param pointer a JSON pointer into the facts
+     */
     public Ward set(long id, String pointer, @Nullable Object value) {
         JsonPointer path = JsonPointer.compile(pointer);
         ((ObjectNode) json(id).at(path.head()))
@@ -208,12 +212,12 @@ public final class Ward {
         return this;
     }
 
-    /** In the file alone. */
+    /** Sets a key in corosync.conf only. */
     public Ward file(long id, String key, String value) {
         return set(id, "/conf/settings/values/" + key, value);
     }
 
-    /** In the file and the engine. */
+    /** Sets a key in both corosync.conf and the running configuration. */
     public Ward conf(long id, String key, String value) {
         return file(id, key, value).set(id, "/ring/settings/values/" + key, value);
     }
@@ -223,7 +227,7 @@ public final class Ward {
         return this;
     }
 
-    /** Changes a member of all that is told of one node's link, from either end. */
+    /** Changes one member in every report about a node's link, from either end. */
     private Ward ways(String list, long id, int link, String member, Object value) {
         nodes.forEach((teller, facts) -> facts.at(list).forEach(way -> {
             if (way.path("link").asInt() == link
@@ -242,7 +246,7 @@ public final class Ward {
         return ways("/ring/links", id, link, "connected", false);
     }
 
-    /** The node is a ring of its own. */
+    /** Puts the node into a partition of its own. */
     public Ward out(long id) {
         List<Long> rest = ids.stream().filter(each -> each != id).toList();
         for (long each : ids) {
@@ -264,7 +268,7 @@ public final class Ward {
         return set(id, "/ring", null).set(id, "/unknown", Map.of(NodeFacts.RING, NodeFacts.LATE));
     }
 
-    /** It cannot be asked. */
+    /** Makes the node unreachable for queries. */
     public Ward silent(long id) {
         nodes.remove(id);
         return this;
@@ -305,7 +309,9 @@ public final class Ward {
         return Doctor.examine(facts(), false);
     }
 
-    /** What the doctor says first, which has to come from this check, and leave no symptom unexplained. */
+    /**
+     * Returns the first finding, after asserting that it comes from this check and that no symptom is left unexplained.
+     */
     public Finding first(Check check, Severity severity) {
         Report report = report();
         List<Finding> all = Stream.concat(report.findings().stream(), report.notes().stream())

@@ -25,7 +25,7 @@ class ServedSurveyTest {
         try (var _ = new SurveyServer(asksOthers -> _ -> asksOthers ? served : own, Assertions::fail)
                 .listen(socket, false)) {
             ServedSurvey survey = new ServedSurvey(socket, true, _ -> own);
-            // a server that is slow to greet is rightly passed over
+            // The client correctly falls back if the server is slow to greet, so try several times.
             assertThat(Stream.generate(() -> survey.take(Duration.ofMinutes(1)))
                             .limit(20)
                             .anyMatch(served::equals))

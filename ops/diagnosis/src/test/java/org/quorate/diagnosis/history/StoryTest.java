@@ -35,9 +35,9 @@ class StoryTest {
         assertThat(story())
                 .containsExactly(
                         "Link 0 went down from pvhp3 to pvhp1 and pvhp2.",
-                        "pvhp1 and pvhp2 went on without pvhp3, after the token was lost (ring 1.d).",
-                        "pvhp3 lost quorum, and could not write.",
-                        "Link 0 came back from pvhp3 to pvhp1 and pvhp2.",
+                        "pvhp1 and pvhp2 continued without pvhp3, after the token was lost (ring 1.d).",
+                        "pvhp3 lost quorum and became read-only.",
+                        "Link 0 came back up from pvhp3 to pvhp1 and pvhp2.",
                         "pvhp3 joined pvhp1 and pvhp2 (ring 1.11).");
     }
 
@@ -49,14 +49,14 @@ class StoryTest {
                     node, 8990, "Failed to receive the leave message. failed: 3");
         }
         assertThat(story())
-                .containsExactly("pvhp1 and pvhp2 went on without pvhp3, whose daemon had crashed (ring 1.d).");
+                .containsExactly("pvhp1 and pvhp2 continued without pvhp3, whose daemon had crashed (ring 1.d).");
     }
 
     @Test
     void aWrongClockDoesNotChangeTheOrder() {
         ward.log(1, 20_000, "Corosync Cluster Engine 3.1.7 starting up");
         ward.skew(2, 600_000).log(2, 30_000 - 600_000, "Corosync Cluster Engine exiting normally");
-        assertThat(story()).containsExactly("The engine was stopped on pvhp2.", "The engine started on pvhp1.");
+        assertThat(story()).containsExactly("corosync was stopped on pvhp2.", "corosync started on pvhp1.");
     }
 
     @Test

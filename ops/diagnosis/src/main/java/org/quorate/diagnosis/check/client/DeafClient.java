@@ -10,14 +10,15 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A client does not read its messages. */
+/** Reports a CPG client that has stopped reading its messages. */
 public final class DeafClient extends Check {
     private static final long MANY = 100;
 
     public DeafClient() {
-        super("QR-CLIENT-001", Stage.SYMPTOM, "A client does not read its messages", """
-                More than a hundred messages wait for a program that is in a group, and it has read none while the
-                doctor watched. corosync keeps them until memory is full. Quorate cuts the client off at 64 MiB.
+        super("QR-CLIENT-001", Stage.SYMPTOM, "A corosync client is not reading its messages", """
+                More than 100 messages are queued for a program that has joined a process group, and it read none of
+                them while the doctor watched. corosync queues messages until memory is full. Quorate disconnects
+                the client when the queue reaches 64 MiB.
                 """);
     }
 
@@ -32,10 +33,10 @@ public final class DeafClient extends Check {
                                     Severity.WARNING,
                                     node.id(),
                                     client.name() + " (process " + client.pid() + ") on " + node
-                                            + " does not read its messages")
-                            .because(client.queued() + " wait for it in the engine")
+                                            + " is not reading its messages")
+                            .because(client.queued() + " messages are queued for it in corosync")
                             .remedy(
-                                    "If it is paused, let it go on. Else restart it.",
+                                    "If the process is paused, resume it with this command. Otherwise restart it.",
                                     exam.commands().on(node.id(), "kill -CONT " + Math.max(2, client.pid())));
                 }
             }

@@ -11,13 +11,13 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A name has changed its address. */
+/** Reports a host name in the node list that resolves to a different address than corosync is using. */
 public final class ChangedName extends Check {
 
     public ChangedName() {
-        super("QR-CONF-012", Stage.CONFIGURATION, "A name has changed its address", """
-                A name of the node list stands for another address now than when the engine started. All works until
-                an engine is restarted, and then that one is alone.
+        super("QR-CONF-012", Stage.CONFIGURATION, "A node's host name resolves to a new address", """
+                A host name in the node list resolves to a different address than it did when corosync started. The
+                cluster keeps working until corosync is restarted on a node. That node is then isolated.
                 """);
     }
 
@@ -43,11 +43,13 @@ public final class ChangedName extends Check {
                     exam.report(
                                     Severity.WARNING,
                                     link.node(),
-                                    "the name " + name + " means " + now + " now, and the ring uses " + link.remote())
-                            .because("the engine of " + node.name() + " reaches "
+                                    "the name " + name + " now resolves to " + now + ", but corosync still uses "
+                                            + link.remote())
+                            .because("corosync on " + node.name() + " reaches "
                                     + exam.cluster().title(link.node()) + " at the old address")
                             .remedy(
-                                    "Give the name its old address on all nodes. To move a node use 'pvecm address change'.",
+                                    "Make the name resolve to the old address on all nodes."
+                                            + " To change a node's address, use 'pvecm address change'.",
                                     exam.nodes().stream()
                                             .map(each -> exam.commands()
                                                     .on(each.id(), OtherResolution.hostsEdit(name, link.remote())))

@@ -6,13 +6,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The ring is not encrypted. */
+/** Reports a cluster whose traffic is neither encrypted nor authenticated. */
 public final class ClearText extends Check {
 
     public ClearText() {
-        super("QR-CONF-013", Stage.RISK, "The ring is not encrypted", """
-                Whoever can send a datagram to a node can read and forge the cluster's messages, and with them the
-                files of /etc/pve. Only the transport knet can encrypt.
+        super("QR-CONF-013", Stage.RISK, "Cluster traffic is not encrypted", """
+                Anyone who can send a UDP packet to a node can read and forge cluster messages, including the files
+                in /etc/pve. Only the knet transport supports encryption.
                 """);
     }
 
@@ -20,13 +20,13 @@ public final class ClearText extends Check {
     public void examine(Examination exam) {
         Settings settings = exam.cluster().own().facts().settings();
         if (settings.nodes().size() > 1 && !settings.isEncrypted() && !exam.hasFailure()) {
-            exam.report(Severity.WARNING, 0, "the ring is neither encrypted nor authenticated")
+            exam.report(Severity.WARNING, 0, "cluster traffic is neither encrypted nor authenticated")
                     .because("totem.crypto_hash is none")
-                    .remedy(
-                            "Make a key by corosync-keygen, and copy it to all nodes. Then set 'secauth: on' in the section totem"
-                                    + (settings.text("totem.transport").equals("knet")
-                                            ? "."
-                                            : " and 'transport: knet', and restart all engines together."));
+                    .remedy("Create a key with corosync-keygen and copy it to all nodes."
+                            + " Then, in the totem section, set 'secauth: on'"
+                            + (settings.text("totem.transport").equals("knet")
+                                    ? "."
+                                    : " and 'transport: knet', and restart corosync on all nodes at the same time."));
         }
     }
 }

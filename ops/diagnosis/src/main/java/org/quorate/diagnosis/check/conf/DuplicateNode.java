@@ -13,13 +13,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** Two nodes have one id or address. */
+/** Reports a node list that contains the same id, name or address twice. */
 public final class DuplicateNode extends Check {
 
     public DuplicateNode() {
-        super("QR-CONF-001", Stage.CONFIGURATION, "Two nodes have one id or address", """
-                The node list of a corosync.conf has an id, a name or an address twice, as happens when an entry is
-                copied. No engine starts with two equal ids, and two nodes cannot share an address.
+        super("QR-CONF-001", Stage.CONFIGURATION, "Two nodes have the same id, name or address", """
+                The node list in corosync.conf contains an id, a name or an address twice. This typically happens
+                when an entry is copied. corosync does not start if two nodes have the same id, and two nodes cannot
+                share an address.
                 """);
     }
 
@@ -29,7 +30,7 @@ public final class DuplicateNode extends Check {
             Conf conf = node.facts().conf();
             List<String> twice = conf == null ? List.of() : duplicates(conf);
             if (!twice.isEmpty()) {
-                Draft draft = exam.reportCause(node, "the corosync.conf of " + node + " has " + twice.getFirst())
+                Draft draft = exam.reportCause(node, "corosync.conf on " + node + " contains " + twice.getFirst())
                         .because(twice)
                         .explains(Subject.conf(node.id()));
                 UnusableConf.remedy(

@@ -6,12 +6,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** This machine is in no cluster. */
+/** Notes that this machine is not part of a cluster. */
 public final class NoCluster extends Check {
 
     public NoCluster() {
-        super("QR-CONF-016", Stage.CONFIGURATION, "This machine is in no cluster", """
-                It has no corosync.conf, and no engine runs. That is right for a machine on its own.
+        super("QR-CONF-016", Stage.CONFIGURATION, "This machine is not part of a cluster", """
+                The machine has no corosync.conf, and corosync is not running. This is normal for a standalone
+                machine.
                 """);
     }
 
@@ -22,8 +23,11 @@ public final class NoCluster extends Check {
                 && own.ring() == null
                 && exam.cluster().answers().size() == 1
                 && !own.unknown().containsKey(NodeFacts.CONF)) {
-            exam.report(Severity.NOTE, 0, "this machine is in no cluster")
-                    .remedy("Make one by 'pvecm create', join one by 'pvecm add', or try one out.", "quorate up");
+            exam.report(Severity.NOTE, 0, "this machine is not part of a cluster")
+                    .remedy(
+                            "Create a cluster with 'pvecm create', or join one with 'pvecm add'."
+                                    + " This command starts a local test cluster.",
+                            "quorate up");
         }
     }
 }

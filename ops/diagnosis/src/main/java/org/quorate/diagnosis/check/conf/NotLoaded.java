@@ -11,16 +11,17 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** An engine does not run with its corosync.conf. */
+/** Reports a node whose running configuration differs from its corosync.conf. */
 public final class NotLoaded extends Check {
-    /** What takes a restart. */
+    /** Matches the keys that a reload cannot change. */
     private static final Pattern FIXED = Pattern.compile(
             "totem\\.(transport|cluster_name|ip_version|netmtu|interface\\.\\d\\.mcast.*)|quorum\\.provider");
 
     public NotLoaded() {
-        super("QR-CONF-011", Stage.CONFIGURATION, "An engine does not run with its corosync.conf", """
-                The file was changed, and the engine has not read it, or cannot take the change while it runs. It
-                would at its next start, perhaps as the only one. 'quorate config diff' tells what a reload can do.
+        super("QR-CONF-011", Stage.CONFIGURATION, "The running configuration differs from corosync.conf", """
+                corosync.conf was changed, but corosync has not reloaded it or cannot apply the change while it
+                runs. The change takes effect at the next restart, possibly on that node alone.
+                'quorate config diff' shows which changes a reload can apply.
                 """);
     }
 
@@ -35,20 +36,20 @@ public final class NotLoaded extends Check {
             List<String> keys = written.differences(ring.settings());
             if (!keys.isEmpty()) {
                 Draft draft = exam.reportCause(
-                                node, "the engine of " + node + " does not run with what its corosync.conf says")
-                        .because("the file has " + written.quote(keys) + ", the engine "
+                                node, "the running configuration of " + node + " differs from its corosync.conf")
+                        .because("the file has " + written.quote(keys) + ", but corosync is using "
                                 + ring.settings().quote(keys))
                         .explains(Subject.conf(node.id()));
                 if (exam.isOut(node.id())) {
                     draft.remedy(
-                            "If the file is right, have it read.",
+                            "If the file is correct, restart corosync to load it.",
                             exam.commands().engine("restart", node));
                 } else if (keys.stream().anyMatch(FIXED.asMatchPredicate())) {
-                    draft.remedy(
-                            "That takes a restart of all engines together, for the first would be alone. Stop HA before.");
+                    draft.remedy("Stop HA, then restart corosync on all nodes at the same time."
+                            + " A node that is restarted alone would be isolated.");
                 } else {
                     draft.remedy(
-                            "If the file is right, have it read.",
+                            "If the file is correct, reload it.",
                             exam.commands().on(node.id(), exam.commands().quorate("cfgtool -R")));
                 }
             }

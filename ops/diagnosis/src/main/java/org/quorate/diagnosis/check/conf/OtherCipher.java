@@ -5,12 +5,12 @@ import org.quorate.diagnosis.finding.Dissent;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 
-/** Nodes have different ciphers. */
+/** Reports nodes that use different ciphers or hashes. */
 public final class OtherCipher extends Check {
 
     public OtherCipher() {
-        super("QR-CONF-005", Stage.CONFIGURATION, "Nodes have different ciphers", """
-                Packets of a node with another crypto_cipher or crypto_hash, or with none, are dropped.
+        super("QR-CONF-005", Stage.CONFIGURATION, "Nodes use different ciphers", """
+                A node drops the packets of any node that has a different crypto_cipher or crypto_hash, or none.
                 """);
     }
 

@@ -5,13 +5,14 @@ import org.quorate.diagnosis.finding.Dissent;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 
-/** Nodes have different cluster names. */
+/** Reports nodes that have different cluster names. */
 public final class OtherClusterName extends Check {
 
     public OtherClusterName() {
         super("QR-CONF-008", Stage.CONFIGURATION, "Nodes have different cluster names", """
-                With the transport udp the multicast address is made of the name, so the nodes do not meet. With
-                knet they do, but the file system and the quorum device take the node for one of another cluster.
+                With the udp transport, the multicast address is derived from the cluster name, so the nodes cannot
+                find each other. With knet they do form a membership, but pmxcfs and the QDevice treat the node as a
+                member of another cluster.
                 """);
     }
 

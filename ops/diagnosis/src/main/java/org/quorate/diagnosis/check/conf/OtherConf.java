@@ -7,14 +7,14 @@ import org.quorate.diagnosis.finding.Dissent;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 
-/** Nodes have different corosync.conf files. */
+/** Reports nodes whose corosync.conf files differ in a key that must be the same everywhere. */
 public final class OtherConf extends Check {
 
     public OtherConf() {
         super("QR-CONF-010", Stage.CONFIGURATION, "Nodes have different corosync.conf files", """
-                A key of the sections totem or quorum, or config_version, differs. An engine that starts with a
-                lower version than the ring has ends at once, "successfully". Keys of the log and the system may
-                differ.
+                config_version, or another key in the totem or quorum section, differs between the nodes. If
+                corosync starts with a lower config_version than the cluster has, it exits immediately, and with a
+                success status. Keys in the logging and system sections may differ.
                 """);
     }
 

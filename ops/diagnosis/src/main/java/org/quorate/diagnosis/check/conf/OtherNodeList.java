@@ -13,13 +13,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** Nodes have different node lists. */
+/** Reports nodes that have different node lists. */
 public final class OtherNodeList extends Check {
 
     public OtherNodeList() {
         super("QR-CONF-009", Stage.CONFIGURATION, "Nodes have different node lists", """
-                An id, an address or the votes of a node differ between the files, or a node is missing in one.
-                Packets from an address that is not listed for their sender are dropped without a word.
+                The id, an address or the votes of a node differ between the corosync.conf files, or a node is
+                missing from one of them. corosync silently drops packets from an address that is not listed for
+                their sender.
                 """);
     }
 
@@ -29,9 +30,9 @@ public final class OtherNodeList extends Check {
             if (whole.model().facts().written().nodes().stream()
                     .noneMatch(each -> each.name().equals(whole.node().name()))) {
                 exam.reportCause(whole.node(), whole.node() + " is not in the node list of " + whole.model())
-                        .because("it was removed, or its join has not reached the others")
+                        .because("the node was removed, or the other nodes have not learned of its join")
                         .explains(Subject.conf(whole.node().id()))
-                        .remedy("If it was removed, make it a machine on its own by 'pvecm leave' there.");
+                        .remedy("If the node was removed, run 'pvecm leave' on it to make it a standalone machine.");
                 continue;
             }
             Set<String> own = entries(whole.node().facts().written());

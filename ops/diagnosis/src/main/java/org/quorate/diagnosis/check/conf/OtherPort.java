@@ -9,13 +9,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** Nodes have different ports. */
+/** Reports nodes that use different UDP ports for a link. */
 public final class OtherPort extends Check {
 
     public OtherPort() {
-        super("QR-CONF-007", Stage.CONFIGURATION, "Nodes have different ports", """
-                All nodes send to the port on which they listen themselves: mcastport, or 5405 and the link's
-                number.
+        super("QR-CONF-007", Stage.CONFIGURATION, "Nodes use different ports", """
+                Each node sends to the same UDP port that it listens on, so the port must be the same on all nodes.
+                The port is mcastport or, by default, 5405 plus the link number.
                 """);
     }
 

@@ -7,13 +7,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** Nodes run different releases. */
+/** Notes that the nodes run different releases of Quorate. */
 public final class OtherRelease extends Check {
 
     public OtherRelease() {
         super("QR-CONF-015", Stage.RISK, "Nodes run different releases", """
-                Releases of Quorate work with each other and with corosync, so this is no fault. It may be an
-                upgrade that was not finished.
+                Releases of Quorate work with each other and with corosync, so this is not a fault. It may mean that
+                a rolling upgrade was not finished.
                 """);
     }
 
@@ -21,12 +21,12 @@ public final class OtherRelease extends Check {
     public void examine(Examination exam) {
         List<Dissent> others = Dissent.among(exam.nodes(), node -> node.facts().version());
         if (!others.isEmpty()) {
-            exam.report(Severity.NOTE, 0, "the nodes have different releases of Quorate")
+            exam.report(Severity.NOTE, 0, "the nodes run different releases of Quorate")
                     .because(others.stream()
                             .map(each -> each.node().name() + " has " + each.value() + ", "
                                     + each.model().name() + " has " + each.modelValue())
                             .toList())
-                    .remedy("Upgrade one node after the other.");
+                    .remedy("Finish the rolling upgrade, one node at a time.");
         }
     }
 }

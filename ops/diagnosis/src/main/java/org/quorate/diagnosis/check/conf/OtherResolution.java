@@ -13,14 +13,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A name means another address on one node. */
+/** Reports a host name in the node list that resolves differently on different nodes. */
 public final class OtherResolution extends Check {
 
     public OtherResolution() {
-        super("QR-CONF-002", Stage.CONFIGURATION, "A name means another address on one node", """
-                The node list has names, and /etc/hosts or the name service of one node gives another address for
-                one of them, or none. Often a machine's own name stands for 127.0.1.1. Addresses in the node list
-                avoid all of this.
+        super("QR-CONF-002", Stage.CONFIGURATION, "A host name resolves differently on one node", """
+                The node list contains host names, and on one node /etc/hosts or DNS resolves one of them to a
+                different address, or not at all. A common cause is that a machine's own name resolves to 127.0.1.1.
+                Use IP addresses in the node list to avoid this.
                 """);
     }
 
@@ -38,12 +38,12 @@ public final class OtherResolution extends Check {
                                         List.of(link.local(), link.remote()).contains(dissent.value()));
                 exam.reportCause(
                                 node,
-                                "the name " + name + " means " + dissent.value() + " on " + node + ", but "
+                                "the name " + name + " resolves to " + dissent.value() + " on " + node + ", but to "
                                         + dissent.modelValue() + " on " + dissent.model())
-                        .because("corosync.conf lists a node by that name, and each machine looks it up for itself")
+                        .because("corosync.conf lists a node by this name, and each node resolves the name on its own")
                         .explains(Subject.conf(node.id()))
                         .remedy(
-                                "Put the right address first in its /etc/hosts.",
+                                "Put the correct address at the top of /etc/hosts on that node.",
                                 exam.commands().on(node.id(), hostsEdit(name, dissent.modelValue()))
                                         + (usesIt ? " && " + exam.commands().engine("restart", node) : ""));
             }
@@ -60,7 +60,10 @@ public final class OtherResolution extends Check {
         return address == null ? "" : address.isEmpty() ? "nothing" : address;
     }
 
-    /** The name is taken out of the other lines, for the resolver may sort what it finds. */
+    /**
+     * Returns a command that puts the name first in /etc/hosts. It also removes the name from the other lines, because
+     * the resolver may reorder its results.
+     */
     static String hostsEdit(String name, String address) {
         String plain = name.replaceAll("[^\\w.-]", "");
         return "sed -i.old -E -e " + Words.quoted("s/\\s" + plain.replace(".", "\\.") + "(\\s|$)/ /") + " -e "

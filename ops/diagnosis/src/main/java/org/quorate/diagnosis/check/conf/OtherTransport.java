@@ -5,12 +5,13 @@ import org.quorate.diagnosis.finding.Dissent;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 
-/** Nodes have different transports. */
+/** Reports nodes that use different transports. */
 public final class OtherTransport extends Check {
 
     public OtherTransport() {
-        super("QR-CONF-004", Stage.CONFIGURATION, "Nodes have different transports", """
-                Nodes with knet, udpu and udp do not understand each other.
+        super("QR-CONF-004", Stage.CONFIGURATION, "Nodes use different transports", """
+                The transports knet, udpu and udp are not compatible with each other. All nodes must use the same
+                one.
                 """);
     }
 

@@ -13,16 +13,17 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A node's packets are rejected. */
+/** Reports a node whose packets another node rejects. */
 public final class RejectedPackets extends Check {
 
     private static final String COMPARE = "sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf";
 
     public RejectedPackets() {
         super("QR-CONF-014", Stage.SYMPTOM, "A node's packets are rejected", """
-                Packets from a node whose link is down fail authentication here, or come from an address that is not
-                listed for it. Its key, cipher or node list is another. This is told from the log where the files
-                could not be compared, or are equal: then an engine still has an old key.
+                The link to a node is down, and its packets fail authentication or come from an address that is not
+                listed for it. The node has a different key, cipher or node list. This finding is based on the log.
+                It appears if the files could not be compared, or if they are equal. If they are equal, corosync on
+                one node is still using an old key.
                 """);
     }
 
@@ -48,10 +49,11 @@ public final class RejectedPackets extends Check {
                                     node + " rejects the packets of "
                                             + exam.cluster().title(link.node()))
                             .because("packets from " + link.remote()
-                                    + " arrive, and cannot be opened or are not its own")
+                                    + " arrive, but fail authentication or come from an unlisted address")
                             .explains(Subject.node(link.node()))
                             .remedy(
-                                    "Give both the same key and corosync.conf, and restart the engine that had others. This compares them.",
+                                    "Give both nodes the same authkey and corosync.conf, then restart"
+                                            + " corosync where they changed. This command prints their checksums.",
                                     exam.commands().on(node.id(), COMPARE),
                                     exam.commands().on(link.node(), COMPARE));
                 }

@@ -13,13 +13,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** No engine starts with this corosync.conf. */
+/** Reports a node on which corosync cannot start because of its corosync.conf or its authkey. */
 public final class UnusableConf extends Check {
 
     public UnusableConf() {
-        super("QR-CONF-003", Stage.CONFIGURATION, "No engine starts with this corosync.conf", """
-                The file has an error, or its key is missing. A running engine goes on with what it has read, so
-                this may show only at the next boot. 'quorate config check' lists all errors of a file.
+        super("QR-CONF-003", Stage.CONFIGURATION, "corosync cannot start with this corosync.conf", """
+                corosync.conf contains an error, or the authkey is missing. A running corosync keeps the
+                configuration that it has loaded, so the problem may not show until the next boot.
+                'quorate config check' lists all errors in a file.
                 """);
     }
 
@@ -34,13 +35,15 @@ public final class UnusableConf extends Check {
                 boolean isKey = conf.settings().isEncrypted()
                         && conf.refusal().contains(conf.settings().text("totem.keyfile"));
                 Draft draft = exam.reportCause(
-                                node, "no engine starts with the " + (isKey ? "key" : "corosync.conf") + " of " + node)
+                                node,
+                                "corosync cannot start with the " + (isKey ? "authkey" : "corosync.conf") + " of "
+                                        + node)
                         .because(conf.refusal())
                         .explains(Subject.conf(node.id()));
                 model(exam, _ -> isKey)
                         .ifPresentOrElse(
                                 model -> draft.remedy(
-                                        "Give it the key of " + model.name() + '.',
+                                        "Copy the authkey from " + model.name() + '.',
                                         exam.commands().takeKey(node, model)),
                                 () -> remedy(exam, node, draft, _ -> true));
             } else if (conf == null
@@ -50,14 +53,17 @@ public final class UnusableConf extends Check {
                         exam,
                         node,
                         exam.reportCause(node, node + " has no corosync.conf")
-                                .because("the others list it")
+                                .because("the other nodes have it in their node list")
                                 .explains(Subject.conf(node.id())),
                         _ -> true);
             }
         }
     }
 
-    /** Then the file is right, and the network is not. */
+    /**
+     * Returns whether the only error is that no interface has the node's address. In that case the network is at fault,
+     * not the file.
+     */
     private static boolean lacksOnlyItsAddress(Node node, Conf conf) {
         return node.facts().ring() != null
                 && conf.refusal().contains("No valid name found")
@@ -71,15 +77,15 @@ public final class UnusableConf extends Check {
                 .max(Comparator.comparing(each -> each.facts().isQuorate()));
     }
 
-    /** The file of a node that has a good one, if there is such a node. */
+    /** Advises copying the file from a node that has a valid one or, if there is no such node, correcting it. */
     static void remedy(Examination exam, Node node, Draft draft, Predicate<Conf> isGood) {
         model(exam, isGood)
                 .ifPresentOrElse(
                         model -> draft.remedy(
-                                "Give it the file of " + model.name() + ".",
+                                "Copy corosync.conf from " + model.name() + ".",
                                 exam.commands().takeConf(node, model)),
                         () -> draft.remedy(
-                                "Correct the file. This lists all its errors.",
+                                "Correct the file. This command lists all its errors.",
                                 exam.commands().on(node.id(), "quorate config check")));
     }
 }

@@ -9,13 +9,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** Nodes have different keys. */
+/** Reports nodes that have different authkeys. */
 public final class WrongKey extends Check {
 
     public WrongKey() {
-        super("QR-CONF-006", Stage.CONFIGURATION, "Nodes have different keys", """
-                The fingerprints of the nodes' authkey files differ. Packets with another key are dropped, so the
-                links are down although ping works.
+        super("QR-CONF-006", Stage.CONFIGURATION, "Nodes have different authkeys", """
+                The fingerprints of the nodes' authkey files differ. A node drops packets that were sent with a
+                different key, so the links are down although ping works.
                 """);
     }
 
@@ -26,13 +26,13 @@ public final class WrongKey extends Check {
                 .toList();
         for (Dissent dissent : Dissent.among(sound, WrongKey::fingerprint)) {
             Node node = dissent.node();
-            exam.reportCause(node, node + " has another key than " + dissent.model())
+            exam.reportCause(node, node + " has a different authkey than " + dissent.model())
                     .because("the fingerprint of " + node.facts().written().text("totem.keyfile") + " is "
-                            + dissent.value() + " there, and " + dissent.modelValue() + " on "
+                            + dissent.value() + " on " + node.name() + ", but " + dissent.modelValue() + " on "
                             + dissent.model().name())
                     .explains(Subject.conf(node.id()))
                     .remedy(
-                            "Give it the key of " + dissent.model().name() + ".",
+                            "Copy the authkey from " + dissent.model().name() + ".",
                             exam.commands().takeKey(node, dissent.model()));
         }
     }

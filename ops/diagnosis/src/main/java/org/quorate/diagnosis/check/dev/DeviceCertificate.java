@@ -10,14 +10,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** A quorum device's certificate is near its end. */
+/** Reports a QDevice certificate that has expired or expires soon. */
 public final class DeviceCertificate extends Check {
     private static final Duration SOON = Duration.ofDays(30);
 
     public DeviceCertificate() {
-        super("QR-DEV-003", Stage.RISK, "A quorum device's certificate is near its end", """
-                It ends within 30 days, or has ended. The server then refuses the node at its next connection.
-                Quorate's server renews certificates by itself; the original does not.
+        super("QR-DEV-003", Stage.RISK, "A QDevice certificate expires soon", """
+                The certificate expires within 30 days, or has expired. After that, qnetd refuses the node's next
+                connection. Quorate's qnetd renews certificates automatically; the original corosync-qnetd does not.
                 """);
     }
 
@@ -32,11 +32,11 @@ public final class DeviceCertificate extends Check {
                 exam.report(
                                 leftMs < 0 ? Severity.FAILURE : Severity.WARNING,
                                 node.id(),
-                                "the certificate of the quorum device on " + node
-                                        + (leftMs < 0 ? " has ended" : " ends in " + Words.duration(leftMs)))
-                        .because("it is valid until " + Instant.ofEpochMilli(device.certificateEndsMs()))
+                                "the QDevice certificate on " + node
+                                        + (leftMs < 0 ? " has expired" : " expires in " + Words.duration(leftMs)))
+                        .because("its expiry date is " + Instant.ofEpochMilli(device.certificateEndsMs()))
                         .remedy(
-                                "Set the device up anew, while all nodes are online.",
+                                "Set up the QDevice again while all nodes are online.",
                                 "pvecm qdevice remove",
                                 "pvecm qdevice setup "
                                         + Words.quoted(device.host().replaceFirst("^-", "_")));

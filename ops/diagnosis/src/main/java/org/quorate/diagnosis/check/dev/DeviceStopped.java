@@ -10,13 +10,13 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A quorum device does not run. */
+/** Reports a node on which the configured QDevice is not running. */
 public final class DeviceStopped extends Check {
 
     public DeviceStopped() {
-        super("QR-DEV-001", Stage.SERVICE, "A quorum device does not run", """
-                corosync.conf has a quorum device, and none is registered at this node's engine. Its vote is missing
-                there, and the server cannot count the node.
+        super("QR-DEV-001", Stage.SERVICE, "corosync-qdevice is not running", """
+                corosync.conf configures a QDevice, but none is registered with corosync on this node. The node
+                lacks the QDevice's vote, and qnetd cannot count the node.
                 """);
     }
 
@@ -44,13 +44,15 @@ public final class DeviceStopped extends Check {
                 exam.report(
                                 node.facts().isQuorate() ? Severity.WARNING : Severity.FAILURE,
                                 node.id(),
-                                "the quorum device of " + node + " does not run")
+                                "corosync-qdevice is not running on " + node)
                         .because(node.facts()
                                 .unit(Unit.DEVICE)
                                 .map(unit -> StoppedServices.state(exam, node, unit))
-                                .orElse("none is registered at its engine"))
+                                .orElse("no QDevice is registered with corosync on that node"))
                         .explains(Subject.device(node.id()))
-                        .remedy("Start it.", exam.commands().on(node.id(), "systemctl restart corosync-qdevice"));
+                        .remedy(
+                                "Start corosync-qdevice.",
+                                exam.commands().on(node.id(), "systemctl restart corosync-qdevice"));
             }
         }
     }

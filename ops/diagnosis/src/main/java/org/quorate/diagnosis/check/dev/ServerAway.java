@@ -12,13 +12,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** The quorum device's server is away. */
+/** Reports nodes that cannot connect to qnetd. */
 public final class ServerAway extends Check {
 
     public ServerAway() {
-        super("QR-DEV-002", Stage.NETWORK, "The quorum device's server is away", """
-                A node cannot connect to corosync-qnetd. Nothing happens while more than half of the nodes are
-                together. But a half gets no vote now.
+        super("QR-DEV-002", Stage.NETWORK, "The QDevice server (qnetd) is unreachable", """
+                A node cannot connect to corosync-qnetd. This has no effect while more than half of the nodes are
+                connected to each other. But if the cluster splits evenly, neither partition gets the QDevice's
+                vote.
                 """);
     }
 
@@ -34,14 +35,14 @@ public final class ServerAway extends Check {
                                     ? Severity.WARNING
                                     : Severity.FAILURE,
                             0,
-                            "the quorum device's server " + device.host() + " is away")
+                            "the QDevice server (qnetd) " + device.host() + " is unreachable")
                     .because(cut.stream()
                             .map(node ->
                                     "from " + node.name() + " to TCP port " + device.port() + ": " + obstacle(node))
                             .toList());
             cut.forEach(node -> draft.explains(Subject.device(node.id())));
             draft.remedy(
-                    "Start it. If it runs, open that port on the way.",
+                    "Start corosync-qnetd. If it is already running, open that port in the firewalls in between.",
                     "ssh " + Words.quoted("root@" + device.host()) + " systemctl start corosync-qnetd");
         }
     }

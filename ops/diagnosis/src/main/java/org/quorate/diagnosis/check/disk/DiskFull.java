@@ -11,15 +11,16 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The disk under the state is full. */
+/** Reports that a disk that holds cluster state is full or nearly full. */
 public final class DiskFull extends Check {
     private static final long FULL_BYTES = 16L << 20;
     private static final long LOW_BYTES = 256L << 20;
 
     public DiskFull() {
-        super("QR-DISK-001", Stage.STANDSTILL, "The disk under the state is full", """
-                The engine stores a number for each new ring, and ends if it cannot. The file system ends when it
-                cannot store a change. Less than 16 MiB is a failure, less than 256 MiB and 2 % a warning.
+        super("QR-DISK-001", Stage.STANDSTILL, "The disk that holds the cluster state is full", """
+                corosync stores the ring id of each new membership, and exits if it cannot. pmxcfs exits if it
+                cannot store a change. The check applies when less than 2 % of the disk is free: below 256 MiB it is
+                a warning, and below 16 MiB a failure.
                 """);
     }
 
@@ -34,12 +35,12 @@ public final class DiskFull extends Check {
                     exam.report(
                                     isFull ? Severity.FAILURE : Severity.WARNING,
                                     node.id(),
-                                    "the disk under " + disk.directory() + " on " + node + " is "
+                                    "the disk that holds " + disk.directory() + " on " + node + " is "
                                             + (isFull ? "full" : "nearly full"))
                             .because(disk.mount() + " has " + (disk.freeBytes() >> 20) + " of "
                                     + (disk.totalBytes() >> 20) + " MiB free")
                             .remedy(
-                                    "Make room there. This lists what takes most.",
+                                    "Free some disk space. This command lists the largest files and directories.",
                                     exam.commands()
                                             .on(
                                                     node.id(),

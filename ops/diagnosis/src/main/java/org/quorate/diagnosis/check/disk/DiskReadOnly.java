@@ -9,13 +9,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The disk under the state is read-only. */
+/** Reports that a disk that holds cluster state is mounted read-only. */
 public final class DiskReadOnly extends Check {
 
     public DiskReadOnly() {
-        super("QR-DISK-002", Stage.STANDSTILL, "The disk under the state is read-only", """
-                The engine and the file system end at their next write. The kernel makes a file system read-only
-                after an error of its disk: look at its log first.
+        super("QR-DISK-002", Stage.STANDSTILL, "The disk that holds the cluster state is read-only", """
+                corosync and pmxcfs exit at their next write. The kernel remounts a file system read-only after a
+                disk error, so check the kernel log first.
                 """);
     }
 
@@ -29,10 +29,10 @@ public final class DiskReadOnly extends Check {
                     .forEach(mount -> exam.report(
                                     Severity.FAILURE,
                                     node.id(),
-                                    "the disk under the cluster's state on " + node + " is read-only")
+                                    "the disk that holds the cluster state on " + node + " is read-only")
                             .because(mount + " is mounted read-only")
                             .remedy(
-                                    "If 'dmesg' shows no error of the disk there, make it writable. Else replace the disk.",
+                                    "If 'dmesg' on that node shows disk errors, replace the disk. Otherwise remount it read-write.",
                                     exam.commands()
                                             .on(
                                                     node.id(),

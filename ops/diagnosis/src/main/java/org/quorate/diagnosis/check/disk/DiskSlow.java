@@ -6,14 +6,14 @@ import org.quorate.diagnosis.finding.Check;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The disk under the state is slow. */
+/** Reports that a disk that holds cluster state is slow. */
 public final class DiskSlow extends Check {
     private static final long SLOW_MS = 1500;
 
     public DiskSlow() {
-        super("QR-DISK-003", Stage.MACHINE, "The disk under the state is slow", """
-                The doctor writes a small file and waits for the disk. Each new ring waits in the same way, so a
-                disk that takes more than a second and a half brings the token near its timeout.
+        super("QR-DISK-003", Stage.MACHINE, "The disk that holds the cluster state is slow", """
+                The doctor writes a small file and syncs it to disk. corosync does the same for each new membership,
+                so a disk that needs more than 1.5 s brings the token close to its timeout.
                 """);
     }
 
@@ -24,10 +24,11 @@ public final class DiskSlow extends Check {
                     .filter(disk -> disk.syncMs() >= SLOW_MS)
                     .findFirst()
                     .ifPresent(disk -> exam.reportCause(
-                                    node, "the disk under " + disk.directory() + " on " + node + " is slow")
-                            .because("512 bytes took " + Words.duration(disk.syncMs()) + " or more to reach it")
+                                    node, "the disk that holds " + disk.directory() + " on " + node + " is slow")
+                            .because("writing and syncing 512 bytes took at least " + Words.duration(disk.syncMs()))
                             .remedy(
-                                    "Take the load off it, or move the state to another. This lists who waits for a disk.",
+                                    "Reduce the load on the disk, or move the directory to another disk."
+                                            + " This command lists the processes that are waiting for I/O.",
                                     exam.commands().on(node.id(), "ps -eo state,pid,wchan:30,args | grep ^D")));
         }
     }

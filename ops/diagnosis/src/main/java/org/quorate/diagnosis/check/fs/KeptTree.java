@@ -8,14 +8,15 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** A node lost changes at a merge, and nobody has discarded the copy yet. */
+/** Reports a node that lost changes at a merge, until the copy that it kept is discarded. */
 public final class KeptTree extends Check {
 
     public KeptTree() {
         super("QR-FS-003", Stage.PAST, "A node lost changes to /etc/pve at a merge", """
                 The node had changes that the cluster lacked, for example from local mode or a split brain, and the
-                cluster's files replaced its own. The node kept a copy. 'quorate fs conflicts' lists the differences
-                and restores them. The warning stays until 'quorate fs conflicts --discard' deletes the copy.
+                cluster's files replaced its own. The node kept a copy of its files. 'quorate fs conflicts' lists
+                the differences and restores them. The warning stays until 'quorate fs conflicts --discard' deletes
+                the copy.
                 """);
     }
 

@@ -13,17 +13,18 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A node's file system is not in the group. */
+/** Reports a node whose pmxcfs is running but has not joined the replication group. */
 public final class OutsideOfGroup extends Check {
 
     public OutsideOfGroup() {
-        super("QR-FS-002", Stage.SYMPTOM, "A node's file system is not in the group", """
-                The node is in the ring and its file system runs, but it takes no part in the replication: it was
-                started in local mode (pmxcfs -l), or has lost its engine. A restart makes it join. If the cluster
-                has written anything meanwhile, the cluster's files replace the changes made in local mode; the node
-                keeps a copy, and 'quorate fs conflicts' lists and restores them. If the cluster has written
-                nothing, all nodes take those changes. If a node runs the pmxcfs of Proxmox VE or an earlier
-                release, the side with more changes wins instead, so the doctor prints no restart command.
+        super("QR-FS-002", Stage.SYMPTOM, "pmxcfs on a node is not replicating", """
+                The node is a cluster member and pmxcfs is running, but it does not take part in replication. It was
+                started in local mode (pmxcfs -l), or it has lost its connection to corosync. A restart makes it
+                join. If the cluster has written anything in the meantime, the cluster's files replace the changes
+                made in local mode; the node keeps a copy, and 'quorate fs conflicts' lists and restores them. If
+                the cluster has written nothing, all nodes take those changes. If any node runs the pmxcfs of
+                Proxmox VE or an earlier release of Quorate, the side with more changes wins instead, so the doctor
+                prints no restart command.
                 """);
     }
 
@@ -52,13 +53,13 @@ public final class OutsideOfGroup extends Check {
                 Draft draft = exam.report(
                                 Severity.FAILURE,
                                 node.id(),
-                                "the file system of " + node + " takes no part in the cluster's")
-                        .because("the node is not in the group " + Ring.TREE_GROUP
+                                "pmxcfs on " + node + " is not replicating /etc/pve with the cluster")
+                        .because("the node is not in the process group " + Ring.TREE_GROUP
                                 + (end.isEmpty() ? "" : ", and its pmxcfs was started by hand"))
                         .explains(Subject.files(node.id()));
                 if (exam.nodes().stream().allMatch(OutsideOfGroup::prefersTheQuorum)) {
                     draft.remedy(
-                            "Restart it as a service. If the cluster has written meanwhile, its files replace the changes made"
+                            "Restart pmxcfs as a service. If the cluster has written meanwhile, its files replace the changes made"
                                     + " there in local mode, which 'quorate fs conflicts' on that node then lists and restores."
                                     + " Otherwise all nodes take those changes.",
                             exam.cluster().practice() != null
@@ -67,7 +68,7 @@ public final class OutsideOfGroup extends Check {
                 } else {
                     draft.because("a node runs the pmxcfs of Proxmox VE or of an earlier release")
                             .remedy(
-                                    "If nothing was written there in local mode, restart it as a service. Otherwise a restart can"
+                                    "If nothing was written there in local mode, restart pmxcfs as a service. Otherwise a restart can"
                                             + " replace the cluster's files: copy what you need from its /etc/pve, stop its pmxcfs, rename"
                                             + " /var/lib/pve-cluster, and start pve-cluster. The node then takes the cluster's files.");
                 }
@@ -75,7 +76,10 @@ public final class OutsideOfGroup extends Check {
         }
     }
 
-    /** Whether the node lets a quorum's writes win over changes from local mode. That began with the release that keeps trees. */
+    /**
+     * Returns whether the node lets writes made with quorum win over changes from local mode. That began with the
+     * release that keeps the losing tree.
+     */
     private static boolean prefersTheQuorum(Node node) {
         Tree tree = node.facts().tree();
         return (tree == null || tree.keptTrees() != null)

@@ -11,14 +11,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A member of the file system's group is silent. */
+/** Reports a node whose pmxcfs is paused or hangs. */
 public final class SilentFileSystem extends Check {
 
     public SilentFileSystem() {
-        super("QR-FS-001", Stage.STANDSTILL, "A member of the file system's group is silent", """
-                The process pmxcfs of a node is paused or hangs, while its engine keeps it in the group. All looks
-                well to corosync's tools. But the next time that any node joins or leaves, all members wait for this
-                one, and writes fail everywhere.
+        super("QR-FS-001", Stage.STANDSTILL, "pmxcfs on a node is unresponsive", """
+                The pmxcfs process on a node is paused or hangs, but corosync keeps it in the process group. The
+                corosync tools show no problem. But the next time any node joins or leaves, all members wait for
+                this one, and writes fail on every node.
                 """);
     }
 
@@ -35,9 +35,9 @@ public final class SilentFileSystem extends Check {
                                 node,
                                 isFrozen
                                         ? "systemd has frozen pve-cluster.service"
-                                        : "process " + files.pid() + " is in the state T (stopped)")
+                                        : "process " + files.pid() + " is in state T (stopped)")
                         .remedy(
-                                "Let it go on.",
+                                "Resume pmxcfs.",
                                 exam.commands()
                                         .on(
                                                 node.id(),
@@ -45,9 +45,9 @@ public final class SilentFileSystem extends Check {
             } else if (tree != null
                     && tree.state() == Tree.State.SILENT
                     && !exam.isExplained(Subject.files(node.id()))) {
-                report(exam, node, tree.mount() + " does not answer there")
+                report(exam, node, tree.mount() + " does not respond on that node")
                         .remedy(
-                                "If that lasts, and its disk is sound, restart it.",
+                                "If this persists and the node's disk is healthy, restart pmxcfs.",
                                 exam.cluster().practice() != null
                                         ? exam.commands().engine("restart", node)
                                         : exam.commands().on(node.id(), "systemctl restart pve-cluster"));
@@ -59,7 +59,7 @@ public final class SilentFileSystem extends Check {
         return exam.report(
                         Severity.FAILURE,
                         node.id(),
-                        "the file system of " + node + " is silent, and can block writes on all nodes")
+                        "pmxcfs on " + node + " is unresponsive and can block writes on all nodes")
                 .because(evidence)
                 .explains(Subject.files(node.id()));
     }

@@ -10,16 +10,19 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** The cluster is being changed. */
+/**
+ * Notes that a join or a configuration change is in progress, which suppresses the findings about temporary
+ * differences.
+ */
 public final class ChangeUnderWay extends Check {
     private static final long SPREADING_MS = 15_000;
-    /** The cluster takes a join back after two minutes. */
+    /** The longest time for which a join counts as in progress. The cluster rolls a join back after two minutes. */
     private static final long JOINING_MS = 150_000;
 
     public ChangeUnderWay() {
-        super("QR-JOIN-001", Stage.TRANSITION, "The cluster is being changed", """
-                A node is joining, or a new corosync.conf is on its way to the nodes. Files and votes differ for a
-                moment, so nothing is said about them yet.
+        super("QR-JOIN-001", Stage.TRANSITION, "A cluster change is in progress", """
+                A node is joining, or a new corosync.conf is being distributed to the nodes. Files and votes differ
+                briefly during such a change, so the doctor does not report those differences yet.
                 """);
     }
 
@@ -31,7 +34,7 @@ public final class ChangeUnderWay extends Check {
                 Draft draft = exam.report(
                         Severity.NOTE,
                         0,
-                        tree.joining().isEmpty() ? "the cluster is being changed" : tree.joining() + " is joining");
+                        tree.joining().isEmpty() ? "a cluster change is in progress" : tree.joining() + " is joining");
                 exam.cluster().answers().forEach(each -> draft.explains(Subject.conf(each.id())));
                 tree.settings().nodes().stream()
                         .filter(each -> each.name().equals(tree.joining()))
@@ -39,7 +42,9 @@ public final class ChangeUnderWay extends Check {
                 if (tree.hasJoinJournal()) {
                     draft.explains(Subject.node(node.id()));
                 }
-                draft.remedy("Ask again when that is done.", exam.commands().quorate("doctor"));
+                draft.remedy(
+                        "Run the doctor again when the change has finished.",
+                        exam.commands().quorate("doctor"));
                 return;
             }
         }
@@ -50,7 +55,10 @@ public final class ChangeUnderWay extends Check {
                 || (!tree.joining().isEmpty() && confAgeMs(node) < JOINING_MS);
     }
 
-    /** The newest file is the tree's, and some node has only just got it. */
+    /**
+     * Returns whether a node still runs an older configuration than the one in /etc/pve, and some node has only just
+     * received the new file.
+     */
     private static boolean isSpreading(Examination exam, Tree tree) {
         long version = tree.settings().version();
         return exam.nodes().stream().anyMatch(node -> node.facts().settings().version() < version)

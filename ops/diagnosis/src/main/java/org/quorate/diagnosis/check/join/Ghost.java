@@ -11,13 +11,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** A removed node has left its directory. */
+/** Reports a directory in /etc/pve/nodes that belongs to no node in the node list. */
 public final class Ghost extends Check {
 
     public Ghost() {
-        super("QR-JOIN-003", Stage.RISK, "A removed node has left its directory", """
-                /etc/pve/nodes has a directory of a node that is not in the node list. Proxmox's page shows it as a
-                node with a question mark. Guests in it run nowhere until their files are moved.
+        super("QR-JOIN-003", Stage.RISK, "The directory of a removed node still exists", """
+                /etc/pve/nodes contains a directory for a node that is not in the node list. The Proxmox VE web
+                interface shows it as a node with a question mark. Its guests cannot run until their configuration
+                files are moved to another node.
                 """);
     }
 
@@ -32,15 +33,17 @@ public final class Ghost extends Check {
         tree.guests().forEach((name, guests) -> {
             if (!listed.contains(name)) {
                 String directory = Words.quoted(tree.mount() + "/nodes/" + name);
-                Draft draft = exam.report(Severity.WARNING, 0, name + " is no member, and still has its directory")
-                        .because(directory + " is there, with " + Words.count(guests, "guest"));
+                Draft draft = exam.report(
+                                Severity.WARNING, 0, name + " is not a cluster member, but its directory still exists")
+                        .because(directory + " exists and contains " + Words.count(guests, "guest"));
                 if (guests > 0) {
                     draft.remedy(
-                            "Move the guests' files to a member's directory, then remove it. This lists them.",
+                            "Move the guests' configuration files to the directory of a member,"
+                                    + " then remove the old directory. This command lists the files.",
                             "find " + directory + " -name '*.conf'");
                 } else {
                     draft.remedy(
-                            "Remove it. This keeps a copy in root's home.",
+                            "Remove the directory. This command first saves a copy in /root.",
                             "tar -czPf " + Words.quoted("/root/node-" + name + ".tar.gz") + ' ' + directory,
                             "rm -r " + directory);
                 }

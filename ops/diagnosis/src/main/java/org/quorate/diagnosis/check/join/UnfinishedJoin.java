@@ -12,14 +12,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A join has stopped half way. */
+/** Reports a join that was interrupted and has been neither finished nor rolled back. */
 public final class UnfinishedJoin extends Check {
 
     public UnfinishedJoin() {
-        super("QR-JOIN-002", Stage.SERVICE, "A join has stopped half way", """
-                A machine has begun to join, and no pvecm runs there any more; or a node is listed without a vote
-                and does not come. The service quorate-api finishes such a join or takes it back, so it does not
-                run, or fails.
+        super("QR-JOIN-002", Stage.SERVICE, "A join was interrupted", """
+                Either a machine has started to join and pvecm is no longer running on it, or a node is listed
+                without a vote and has not appeared. The quorate-api service normally finishes such a join or rolls
+                it back, so that service is stopped or failing.
                 """);
     }
 
@@ -32,21 +32,20 @@ public final class UnfinishedJoin extends Check {
                 continue;
             }
             if (tree.hasJoinJournal()) {
-                exam.report(Severity.FAILURE, node.id(), "the join of " + node + " has stopped half way")
-                        .because("it has the journal of a join, and no pvecm runs there")
+                exam.report(Severity.FAILURE, node.id(), "the join of " + node + " was interrupted")
+                        .because("the node has a join log, but pvecm is not running on it")
                         .explains(Subject.node(node.id()))
                         .remedy(
-                                "Have it finished or taken back.",
+                                "Restart quorate-api, which finishes the join or rolls it back.",
                                 exam.commands().on(node.id(), "systemctl restart quorate-api"));
             } else if (!tree.joining().isEmpty() && told.add(tree.joining())) {
-                Draft draft = exam.report(
-                                Severity.WARNING, 0, "the join of " + tree.joining() + " has stopped half way")
-                        .because("it is listed without a vote, and holds other joins up");
+                Draft draft = exam.report(Severity.WARNING, 0, "the join of " + tree.joining() + " was interrupted")
+                        .because("the node is listed without a vote, which blocks other joins");
                 tree.settings().nodes().stream()
                         .filter(each -> each.name().equals(tree.joining()))
                         .forEach(each -> draft.explains(Subject.node(each.id())));
                 draft.remedy(
-                        "Take it out of the list, and join it again.",
+                        "Remove the node from the node list, then join it again.",
                         "pvecm delnode " + Commands.name(tree.joining()));
             }
         }

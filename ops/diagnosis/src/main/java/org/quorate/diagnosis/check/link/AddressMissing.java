@@ -11,13 +11,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A node does not have its address. */
+/** Reports a node on which no interface has the address that the node list gives it. */
 public final class AddressMissing extends Check {
 
     public AddressMissing() {
-        super("QR-LINK-002", Stage.NETWORK, "A node does not have its address", """
-                No interface of the machine has the address that the node list gives it on a link. The engine does
-                not complain of that. Often the address came from DHCP, or was not written into the network's
+        super("QR-LINK-002", Stage.NETWORK, "A node's link address is missing", """
+                No interface on the machine has the address that the node list gives it for a link. corosync does
+                not report this. Often the address came from DHCP, or was never added to the persistent network
                 configuration.
                 """);
     }
@@ -33,23 +33,27 @@ public final class AddressMissing extends Check {
                 if (!address.isEmpty()
                         && !address.startsWith("127.")
                         && facts.adapter(link).isEmpty()) {
-                    Draft draft = exam.reportCause(node, node + " does not have its address on link " + link)
-                            .because("no interface there has " + address)
+                    Draft draft = exam.reportCause(node, node + " is missing its address for link " + link)
+                            .because("no interface on that node has the address " + address)
                             .explains(Subject.link(node.id(), link));
                     assignment(exam, node, link, address)
                             .ifPresentOrElse(
                                     command -> draft.remedy(
-                                            "Give it to the interface that the other nodes use, and write it into the network's configuration.",
+                                            "Assign the address to the interface that the other nodes use,"
+                                                    + " and add it to the persistent network configuration.",
                                             exam.commands().on(node.id(), command)),
                                     () -> draft.remedy(
-                                            "Give it to the interface in that network. This lists them.",
+                                            "Assign the address to the interface in that network. This command lists the interfaces.",
                                             exam.commands().on(node.id(), "ip -brief address")));
                 }
             }
         }
     }
 
-    /** If the node has an interface of the name that another has on this link. */
+    /**
+     * Returns a command that assigns the address, if the node has an interface with the same name as the one that
+     * another node uses for this link.
+     */
     private static Optional<String> assignment(Examination exam, Node node, int link, String address) {
         return exam.nodes().stream()
                 .flatMap(other -> other.facts().adapter(link).stream()

@@ -15,14 +15,15 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A firewall stops the ring's packets. */
+/** Reports firewall rules that drop the packets of a link that is down or lossy. */
 public final class Firewall extends Check {
 
     public Firewall() {
-        super("QR-LINK-003", Stage.NETWORK, "A firewall stops the ring's packets", """
-                A link is down or loses packets, and nftables or iptables on one of its ends has a rule or a policy
-                that drops them. The remedy puts a rule before it that lets the other nodes' datagrams pass. It
-                lasts until the firewall is loaded again, so mend that, too.
+        super("QR-LINK-003", Stage.NETWORK, "A firewall blocks cluster traffic", """
+                A link is down or loses packets, and nftables or iptables on one of its two nodes has a rule or a
+                policy that drops them. The suggested command inserts a rule that accepts the other nodes' UDP
+                packets. That rule is lost when the firewall is reloaded, so fix the firewall's configuration as
+                well.
                 """);
     }
 
@@ -40,14 +41,14 @@ public final class Firewall extends Check {
                         rules.stream().map(FilterRule::link).distinct().sorted().toList();
                 Draft draft = exam.reportCause(
                                 node,
-                                "the firewall of " + node + " stops "
-                                        + (rules.getFirst().outgoing() ? "outgoing" : "incoming") + " packets of link "
+                                "the firewall on " + node + " blocks "
+                                        + (rules.getFirst().outgoing() ? "outgoing" : "incoming") + " packets on link "
                                         + Words.all(links))
                         .because(rules.stream()
                                 .map(rule -> chain + ": " + rule.text())
                                 .distinct()
                                 .toList())
-                        .because("that hits the way to "
+                        .because("this affects the path to "
                                 + Words.all(rules.stream()
                                         .map(rule -> exam.cluster().title(rule.node()))
                                         .distinct()
@@ -56,10 +57,10 @@ public final class Firewall extends Check {
                 boolean isOurs = rules.getFirst().table().equals("quorate")
                         || rules.getFirst().chain().equals("QUORATE");
                 draft.remedy(
-                        (isRandom(rules.getFirst()) ? "Delete that rule" : "Let the cluster's datagrams pass")
-                                + ", and make that last "
+                        (isRandom(rules.getFirst()) ? "Delete that rule" : "Allow the cluster's UDP traffic")
+                                + ", and make the change permanent "
                                 + (isOurs
-                                        ? "by 'quorate firewall --apply' there."
+                                        ? "with 'quorate firewall --apply' on that node."
                                         : "in the firewall's configuration."),
                         exam.commands().on(node.id(), pass(node.facts(), rules.getFirst())));
             });
@@ -71,7 +72,7 @@ public final class Firewall extends Check {
                 .link(rule.node(), rule.link())
                 .map(link -> !link.connected())
                 .orElse(exam.isOut(node.id()) || exam.isOut(rule.node()));
-        // a link to a node that is off, or has no engine, is down whatever the rules are
+        // A link to a node that is off or does not run corosync is down regardless of the rules.
         boolean isThere = exam.cluster()
                 .node(rule.node())
                 .map(other -> other.facts().ring() != null)
@@ -87,7 +88,10 @@ public final class Firewall extends Check {
         return rule.handle() > 0 && rule.text().contains("numgen random");
     }
 
-    /** For every way that the chain may stop, also those that are not seen to be down yet. */
+    /**
+     * Returns a command that unblocks every path that the chain may block, including paths that are not yet known to be
+     * down.
+     */
     private static String pass(NodeFacts facts, FilterRule first) {
         List<FilterRule> rules = facts.rules().stream()
                 .filter(rule -> rule.family().equals(first.family())
@@ -110,7 +114,8 @@ public final class Firewall extends Check {
         String chain =
                 Commands.name(first.family()) + ' ' + Commands.name(first.table()) + ' ' + Commands.name(first.chain());
         if (isRandom(first)) {
-            // it hits the echoes by which the link is measured, too
+            // This rule also drops the pings that measure the link, so an accept rule for UDP would not clear the
+            // finding.
             return "nft delete rule " + chain + " handle " + first.handle();
         }
         return "nft insert rule " + chain + (peers.contains(":") ? " ip6" : " ip")

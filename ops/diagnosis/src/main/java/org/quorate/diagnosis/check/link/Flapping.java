@@ -17,18 +17,22 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Trouble;
 
-/** A link fails again and again. */
+/** Reports a link that has gone down repeatedly. */
 public final class Flapping extends Check {
     private static final int OFTEN = 5;
-    /** A link that goes down with its node is not at fault. */
+    /**
+     * A link failure within this time of its node leaving the membership is not counted, because the link is not at
+     * fault.
+     */
     private static final long AROUND_MS = 30_000;
 
     private static final int SAME_TIME_MINUTES = 20;
 
     public Flapping() {
-        super("QR-LINK-013", Stage.PAST, "A link fails again and again", """
-                It has gone down five times or more in the last week while both nodes stayed in the ring. If that is
-                always at one time of day, look for a backup or another job.
+        super("QR-LINK-013", Stage.PAST, "A link is flapping", """
+                The link has gone down at least five times in the last week while both nodes stayed in the
+                membership. If it always happens at the same time of day, look for a backup or another scheduled
+                job.
                 """);
     }
 
@@ -52,10 +56,10 @@ public final class Flapping extends Check {
                             node.id(), downs.getFirst().node(), downs.getFirst().link(), tell(exam, node, downs))));
         }
         for (Trouble trouble : Trouble.of(exam, ways)) {
-            exam.report(Severity.WARNING, trouble.node(), trouble.title(exam.cluster()) + " fails again and again")
+            exam.report(Severity.WARNING, trouble.node(), trouble.title(exam.cluster()) + " is flapping")
                     .because(trouble.evidence())
                     .remedy(
-                            "Look at its cable, and at what runs at those times.",
+                            "Check the cable, and check which jobs run at those times.",
                             exam.commands().quorate("history --since 7d"));
         }
     }
@@ -75,7 +79,8 @@ public final class Flapping extends Check {
                                         24 * 60))
                                 .allMatch(minutes -> minutes <= 2 * SAME_TIME_MINUTES);
         return "from " + node.name() + " to "
-                + exam.cluster().title(downs.getFirst().node()) + " it failed " + downs.size() + " times since "
+                + exam.cluster().title(downs.getFirst().node()) + " the link went down " + downs.size()
+                + " times since "
                 + exam.when(node, downs.getFirst().atMs())
                 + (isDaily ? ", always at about " + first.truncatedTo(ChronoUnit.MINUTES) : "");
     }

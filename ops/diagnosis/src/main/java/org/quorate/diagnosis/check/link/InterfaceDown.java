@@ -8,13 +8,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** An interface under the ring is off or has no carrier. */
+/** Reports a link whose network interface is down or has no carrier. */
 public final class InterfaceDown extends Check {
 
     public InterfaceDown() {
-        super("QR-LINK-001", Stage.NETWORK, "An interface under the ring is off or has no carrier", """
-                The interface with a node's address on a link is switched off, or its cable, its switch or the port
-                there is dead.
+        super("QR-LINK-001", Stage.NETWORK, "A link's interface is down or has no carrier", """
+                The interface that has a node's address for a link is administratively down, or its cable, switch or
+                switch port has failed.
                 """);
     }
 
@@ -30,19 +30,19 @@ public final class InterfaceDown extends Check {
                             Draft draft = exam.reportCause(
                                             node,
                                             adapter.name() + " on " + node
-                                                    + (adapter.up() ? " has no carrier" : " is switched off")
-                                                    + ", so its link " + link + " is down")
-                                    .because("it has the address "
+                                                    + (adapter.up() ? " has no carrier" : " is administratively down")
+                                                    + ", so link " + link + " is down")
+                                    .because("the interface has the link address "
                                             + node.facts()
                                                     .addressOf(node.facts().nodeId(), link))
                                     .explains(Subject.link(node.id(), link));
                             if (adapter.up()) {
                                 draft.remedy(
-                                        "Look at its cable, and at the port of the switch.",
+                                        "Check the cable and the switch port.",
                                         exam.commands().on(node.id(), "ip -s link show dev " + name));
                             } else {
                                 draft.remedy(
-                                        "Switch it on.",
+                                        "Bring the interface up.",
                                         exam.commands().on(node.id(), "ip link set dev " + name + " up"));
                             }
                         });

@@ -7,14 +7,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Trouble;
 
-/** A link's delay jumps. */
+/** Reports a link whose round-trip time varies widely. */
 public final class Jittery extends Check {
     private static final long LIMIT_US = 5000;
 
     public Jittery() {
-        super("QR-LINK-008", Stage.NETWORK, "A link's delay jumps", """
-                The middle half of its round trips is spread over more than 5 ms. Something fills its queues now and
-                then.
+        super("QR-LINK-008", Stage.NETWORK, "A link has high jitter", """
+                The link's round-trip times vary by more than 5 ms (interquartile range). Other traffic probably
+                fills its queues from time to time.
                 """);
     }
 
@@ -23,11 +23,11 @@ public final class Jittery extends Check {
         for (Trouble trouble : Trouble.ofEchoes(
                 exam,
                 Jittery::isJittery,
-                echo -> "round trips of " + Words.micros(echo.medianUs()) + " spread over "
+                echo -> "the median round trip is " + Words.micros(echo.medianUs()) + ", with a jitter of "
                         + Words.micros(echo.spreadUs()))) {
-            trouble.report(exam, "has a delay that jumps")
+            trouble.report(exam, "has high jitter")
                     .remedy(
-                            "Find what else uses that network. This shows the interface's counters.",
+                            "Find out what else uses that network. This command shows the interface's counters.",
                             trouble.look(exam));
         }
     }

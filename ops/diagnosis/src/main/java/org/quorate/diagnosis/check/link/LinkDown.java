@@ -11,13 +11,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Trouble;
 
-/** A link is down. */
+/** Reports a link that is down for no known reason. */
 public final class LinkDown extends Check {
 
     public LinkDown() {
         super("QR-LINK-012", Stage.UNEXPLAINED, "A link is down", """
-                No cause was found at its ends. If ping works on it, a firewall between the nodes drops the ring's
-                port. If not, a cable, a switch, a VLAN or a route is at fault. With another link the ring goes on.
+                The doctor found no cause on either node. If ping works over the link, a firewall between the nodes
+                is dropping the link's UDP port. If ping fails, a cable, switch, VLAN or route is at fault. The
+                cluster keeps working as long as another link is up.
                 """);
     }
 
@@ -26,12 +27,14 @@ public final class LinkDown extends Check {
         for (Trouble trouble : Trouble.of(exam, ways(exam))) {
             Draft draft = trouble.report(exam, "is down");
             if (exam.cluster().practice() != null) {
-                draft.remedy("If the cut is simulated, end it.", exam.commands().quorate("heal"));
+                draft.remedy(
+                        "If the partition is simulated, heal it.",
+                        exam.commands().quorate("heal"));
             } else {
                 draft.remedy(
-                        "Where ping works, open UDP port "
+                        "If ping works, open UDP port "
                                 + exam.cluster().own().facts().settings().port(trouble.link())
-                                + " on the way. Else look at cables, switches and routes.",
+                                + " in the firewalls between the nodes. Otherwise check cables, switches and routes.",
                         trouble.look(exam));
             }
         }
@@ -57,7 +60,7 @@ public final class LinkDown extends Check {
                             node.id(),
                             link.node(),
                             link.link(),
-                            node.name() + " gets no answer from " + link.remote() + since + ping));
+                            node.name() + " has had no reply from " + link.remote() + since + ping));
                 }
             }
         }

@@ -6,13 +6,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Trouble;
 
-/** A link loses packets. */
+/** Reports a link that loses packets. */
 public final class Lossy extends Check {
 
     public Lossy() {
         super("QR-LINK-006", Stage.NETWORK, "A link loses packets", """
-                At least three of fifty echo requests got no answer, while others did. The ring sends lost packets
-                again, and gets slower. A firewall that limits the rate of ICMP looks the same.
+                At least 3 of 50 pings got no reply, while others did. corosync retransmits lost packets, which
+                slows the cluster down. A firewall that rate-limits ICMP causes the same finding.
                 """);
     }
 
@@ -21,10 +21,10 @@ public final class Lossy extends Check {
         for (Trouble trouble : Trouble.ofEchoes(
                 exam,
                 Lossy::isLossy,
-                echo -> (echo.sent() - echo.answered()) + " of " + echo.sent() + " echoes were lost")) {
+                echo -> (echo.sent() - echo.answered()) + " of " + echo.sent() + " pings were lost")) {
             trouble.report(exam, "loses packets")
                     .remedy(
-                            "Look for a bad cable or an overloaded port. This shows the interface's errors.",
+                            "Look for a bad cable or an overloaded port. This command shows the interface's error counters.",
                             trouble.look(exam));
         }
     }

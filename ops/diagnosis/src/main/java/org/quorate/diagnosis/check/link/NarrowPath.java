@@ -12,17 +12,20 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Trouble;
 
-/** A link carries smaller packets than it claims. */
+/** Reports a link whose path MTU is smaller than the MTU of its interface. */
 public final class NarrowPath extends Check {
 
-    /** Below it an interface loses its IPv6 addresses, and it is more likely that something filters large echoes. */
+    /**
+     * The smallest MTU that is ever advised. Below it an interface loses its IPv6 addresses, and the more likely cause
+     * is a filter that drops large pings.
+     */
     private static final int LEAST_MTU = 1280;
 
     public NarrowPath() {
-        super("QR-LINK-004", Stage.NETWORK, "A link carries smaller packets than it claims", """
-                Small packets come back on a link, and those of the interface's MTU do not: a switch or the other
-                end has a smaller one. The ring's heartbeat works, and large messages wait until knet has found the
-                right size, or for ever with udpu.
+        super("QR-LINK-004", Stage.NETWORK, "A link's path MTU is smaller than its interface MTU", """
+                Small pings get a reply over the link, but pings as large as the interface's MTU do not. A switch or
+                the other node has a smaller MTU. Heartbeats work, but large messages are delayed until knet has
+                discovered the path MTU. With udpu they never arrive.
                 """);
     }
 
@@ -31,10 +34,12 @@ public final class NarrowPath extends Check {
         for (Trouble trouble : Trouble.ofEchoes(
                 exam,
                 NarrowPath::isNarrow,
-                echo -> "the interface has an MTU of " + echo.claimedMtu() + ", and "
-                        + (echo.passingMtu() == 0 ? "only small packets" : "packets of " + echo.passingMtu() + " bytes")
-                        + " come back")) {
-            Draft draft = trouble.report(exam, "carries smaller packets than it claims");
+                echo -> "the interface has an MTU of " + echo.claimedMtu() + ", but only "
+                        + (echo.passingMtu() == 0
+                                ? "small packets"
+                                : "packets of up to " + echo.passingMtu() + " bytes")
+                        + " get through")) {
+            Draft draft = trouble.report(exam, "drops packets of the interface's MTU");
             List<Dissent> odd = Dissent.among(
                     exam.nodes(),
                     node -> node.facts()
@@ -49,16 +54,17 @@ public final class NarrowPath extends Check {
                         .min()
                         .orElse(0);
                 draft.remedy(
-                        "Raise the MTU of the switch between them. Or lower that of all nodes, also in their network's configuration.",
+                        "Raise the MTU of the switch between the nodes."
+                                + " Or lower the MTU on all nodes, also in their persistent network configuration.",
                         exam.nodes().stream()
                                 .filter(_ -> passing >= LEAST_MTU)
                                 .flatMap(node -> setMtu(exam, node, trouble.link(), Integer.toString(passing)))
                                 .toArray(String[]::new));
             } else {
-                odd.forEach(each -> draft.because(each.node().name() + " has an MTU of " + each.value() + " there, "
-                        + each.model().name() + " of " + each.modelValue()));
+                odd.forEach(each -> draft.because(each.node().name() + " has an MTU of " + each.value()
+                        + " on this link, but " + each.model().name() + " has " + each.modelValue()));
                 draft.remedy(
-                        "Give all the same MTU, also in their network's configuration.",
+                        "Set the same MTU on all nodes, also in their persistent network configuration.",
                         odd.stream()
                                 .flatMap(each -> setMtu(exam, each.node(), trouble.link(), each.modelValue()))
                                 .toArray(String[]::new));
@@ -66,7 +72,10 @@ public final class NarrowPath extends Check {
         }
     }
 
-    /** With losses all large ones may have been lost by chance. */
+    /**
+     * Returns whether only large pings were lost. On a lossy link, all large pings may have been lost by chance, so
+     * such a link does not count.
+     */
     private static boolean isNarrow(Echo echo) {
         return echo.sent() >= 40 && echo.answered() == echo.sent() && echo.passingMtu() < echo.claimedMtu();
     }

@@ -9,13 +9,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Trouble;
 
-/** A link works in one direction only. */
+/** Reports a link that works in one direction only. */
 public final class OneWay extends Check {
 
     public OneWay() {
         super("QR-LINK-011", Stage.SYMPTOM, "A link works in one direction only", """
-                One end gets the other's pings, and no answer to its own. So packets are lost in one direction: by a
-                firewall between them, a wrong route, or a bond whose ends disagree.
+                One node receives the other's knet pings, but gets no reply to its own. Packets are therefore lost
+                in one direction. Typical causes are a firewall between the nodes, a wrong route, or a bond that is
+                configured differently at its two ends.
                 """);
     }
 
@@ -29,7 +30,8 @@ public final class OneWay extends Check {
                             node.id(),
                             link.node(),
                             link.link(),
-                            node.name() + " hears " + exam.cluster().title(link.node()) + ", and is not heard there")));
+                            node.name() + " receives pings from "
+                                    + exam.cluster().title(link.node()) + ", but its own pings get no reply")));
         }
         for (Trouble trouble : Trouble.of(exam, ways)) {
             Trouble.Way way = ways.stream()
@@ -41,7 +43,7 @@ public final class OneWay extends Check {
                     exam.cluster().node(way.from()).orElseThrow().facts().addressOf(way.to(), way.link());
             trouble.report(exam, "works in one direction only")
                     .remedy(
-                            "Look at the route, and at firewalls on the way and at the end that hears nothing.",
+                            "Check the route, the firewalls between the nodes, and the firewall on the node that receives nothing.",
                             exam.commands().on(way.from(), "ip route get to " + Words.quoted(address)));
         }
     }

@@ -10,12 +10,12 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A queue on a node delays a link. */
+/** Reports a traffic-shaping qdisc on the interface of a slow or lossy link. */
 public final class Shaped extends Check {
 
     public Shaped() {
-        super("QR-LINK-005", Stage.NETWORK, "A queue on a node delays a link", """
-                A link is slow or loses packets, and its interface has a queue that limits or disturbs traffic: tbf,
+        super("QR-LINK-005", Stage.NETWORK, "Traffic shaping on a node delays a link", """
+                A link is slow or loses packets, and its interface has a qdisc that limits or delays traffic: tbf,
                 htb or netem.
                 """);
     }
@@ -34,13 +34,16 @@ public final class Shaped extends Check {
                         .toList();
                 if (adapter != null && !bad.isEmpty() && !exam.isExplained(Subject.link(node.id(), link))) {
                     Echo echo = bad.getFirst();
-                    exam.reportCause(node, "a queue on " + adapter.name() + " of " + node + " delays link " + link)
-                            .because("its root is a " + adapter.shaper())
-                            .because(echo.answered() + " of " + echo.sent() + " echoes came back from "
-                                    + exam.cluster().title(echo.node()) + ", in " + Words.micros(echo.medianUs()))
+                    exam.reportCause(
+                                    node,
+                                    "traffic shaping on " + adapter.name() + " of " + node + " delays link " + link)
+                            .because("the interface's root qdisc is " + adapter.shaper())
+                            .because(echo.answered() + " of " + echo.sent() + " pings got a reply from "
+                                    + exam.cluster().title(echo.node()) + ", with a median round trip of "
+                                    + Words.micros(echo.medianUs()))
                             .explains(Subject.link(node.id(), link))
                             .remedy(
-                                    "Take it away, or give the ring a class of its own.",
+                                    "Remove the qdisc, or give cluster traffic its own traffic class.",
                                     exam.commands()
                                             .on(
                                                     node.id(),

@@ -10,13 +10,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The ring shares its only interfaces with guests. */
+/** Reports a node all of whose links share their interfaces with guests. */
 public final class SharedInterface extends Check {
 
     public SharedInterface() {
-        super("QR-LINK-010", Stage.RISK, "The ring shares its only interfaces with guests", """
-                Each link of a node runs over a bridge that carries virtual machines or containers, too. One backup
-                or migration can then delay the token until the node is fenced.
+        super("QR-LINK-010", Stage.RISK, "All links of a node share their interfaces with guests", """
+                Every link of a node runs over a bridge that also carries the traffic of VMs or containers. A single
+                backup or migration can then delay the token until the node is fenced.
                 """);
     }
 
@@ -39,7 +39,7 @@ public final class SharedInterface extends Check {
                                 .distinct()
                                 .toList())
                         .remedy(
-                                "Add a link on interfaces of its own, by 'pvecm address add'. This tells how.",
+                                "Add a link on dedicated interfaces with 'pvecm address add'. This command shows its usage.",
                                 "pvecm help address add");
             }
         }

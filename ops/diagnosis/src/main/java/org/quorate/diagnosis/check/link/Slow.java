@@ -7,14 +7,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Trouble;
 
-/** A link is slow. */
+/** Reports a link with high latency. */
 public final class Slow extends Check {
     private static final long LIMIT_US = 5000;
 
     public Slow() {
-        super("QR-LINK-007", Stage.NETWORK, "A link is slow", """
-                Its round trip takes more than 5 ms, the most that Proxmox advises. Every write to /etc/pve waits
-                for the token to go round.
+        super("QR-LINK-007", Stage.NETWORK, "A link has high latency", """
+                The link's round-trip time is above 5 ms, the maximum that Proxmox recommends. Every write to
+                /etc/pve waits for a token rotation.
                 """);
     }
 
@@ -22,9 +22,10 @@ public final class Slow extends Check {
     public void examine(Examination exam) {
         for (Trouble trouble :
                 Trouble.ofEchoes(exam, Slow::isSlow, echo -> "a round trip takes " + Words.micros(echo.medianUs()))) {
-            trouble.report(exam, "is slow")
+            trouble.report(exam, "has high latency")
                     .remedy(
-                            "Keep storage and backups off the ring's network. If it has to be so, fit the timeouts to it.",
+                            "Keep storage and backup traffic off the cluster network."
+                                    + " If the latency is unavoidable, use the timeouts that this command recommends.",
                             exam.commands().quorate("config advise"));
         }
     }

@@ -8,12 +8,12 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The ring runs over a wireless interface. */
+/** Reports a link that runs over a wireless interface. */
 public final class Wireless extends Check {
 
     public Wireless() {
-        super("QR-LINK-009", Stage.RISK, "The ring runs over a wireless interface", """
-                Wireless networks pause for scans and lose packets in bursts.
+        super("QR-LINK-009", Stage.RISK, "A link runs over a wireless interface", """
+                Wireless networks pause for scans and lose packets in bursts, which can delay the token.
                 """);
     }
 
@@ -26,9 +26,9 @@ public final class Wireless extends Check {
                         .filter(Adapter::wireless)
                         .ifPresent(adapter -> exam.report(
                                         Severity.WARNING, node.id(), "link " + link + " of " + node + " is wireless")
-                                .because(adapter.name() + " has its address")
+                                .because("the link's address is on the wireless interface " + adapter.name())
                                 .remedy(
-                                        "Use a cable. Until then, switch its power saving off.",
+                                        "Use a cable. Until then, turn off power saving on the interface.",
                                         exam.commands()
                                                 .on(
                                                         node.id(),

@@ -11,13 +11,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A node is not in the ring. */
+/** Reports a listed node that is not in the membership, if no other check has found the cause. */
 public final class Absent extends Check {
 
     public Absent() {
-        super("QR-NODE-008", Stage.SYMPTOM, "A node is not in the ring", """
-                No cause was found on the node, mostly because it cannot be asked. If nothing answers at any of its
-                addresses, it is off or cut off. Else 'quorate doctor' on that node knows more.
+        super("QR-NODE-008", Stage.SYMPTOM, "A node is not in the cluster membership", """
+                The doctor found no cause on the node, usually because it could not query the node. If none of the
+                node's addresses answers a ping, the node is powered off or unreachable. Otherwise run
+                'quorate doctor' on that node for details.
                 """);
     }
 
@@ -53,7 +54,8 @@ public final class Absent extends Check {
         Draft draft = exam.report(
                         Severity.FAILURE,
                         id,
-                        exam.cluster().title(id) + (isDark ? " is off or cut off" : " is not in the ring"))
+                        exam.cluster().title(id)
+                                + (isDark ? " is powered off or unreachable" : " is not in the cluster membership"))
                 .explains(Subject.node(id));
         exam.nodes().stream()
                 .filter(node -> exam.cluster().isIn(node.id()))
@@ -62,23 +64,26 @@ public final class Absent extends Check {
                         .filter(event -> event.left().contains(id))
                         .reduce((_, later) -> later)
                         .ifPresent(event ->
-                                draft.because("it " + (event.cause().equals("leave") ? "left in order" : "was given up")
+                                draft.because("it " + (event.cause().equals("leave") ? "left cleanly" : "was evicted")
                                         + " at " + exam.when(node, event.atMs()))));
         if (isDark) {
             draft.because("none of its addresses answers a ping")
-                    .remedy("Look at its power and its cables. If it is gone for good: pvecm delnode " + answer.name());
+                    .remedy("Check its power and cables. If it will never return, remove it with: pvecm delnode "
+                            + answer.name());
         } else if (exam.cluster().practice() != null) {
-            draft.because("its engine runs, and hears no other")
-                    .remedy("If the cut is simulated, end it.", exam.commands().quorate("heal"));
-        } else if (answer.facts() == null) {
-            draft.because("it could not be asked: " + answer.failure())
+            draft.because("corosync is running on it, but receives nothing from the other nodes")
                     .remedy(
-                            "Ask there.",
+                            "If the partition is simulated, heal it.",
+                            exam.commands().quorate("heal"));
+        } else if (answer.facts() == null) {
+            draft.because("it could not be queried: " + answer.failure())
+                    .remedy(
+                            "Run the doctor on that node.",
                             exam.commands().on(id, "quorate doctor --local || systemctl status corosync"));
         } else {
-            draft.because("its engine runs, and nothing was found on the machine")
+            draft.because("corosync is running on it, and no cause was found on that machine")
                     .remedy(
-                            "Look for a firewall between the nodes that drops UDP. This shows what happened.",
+                            "Look for a firewall between the nodes that drops UDP. This command shows the event log.",
                             exam.commands().quorate("history"));
         }
     }

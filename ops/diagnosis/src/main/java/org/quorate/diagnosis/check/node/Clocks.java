@@ -8,14 +8,15 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The clocks differ. */
+/** Reports a node whose clock differs from that of the other nodes. */
 public final class Clocks extends Check {
     private static final long LIMIT_MS = 2000;
 
     public Clocks() {
-        super("QR-NODE-007", Stage.MACHINE, "The clocks differ", """
-                The ring does not care. But logins, certificates, the age of locks and the order of logs do. A
-                difference counts from two seconds on, beyond what the time of asking could explain.
+        super("QR-NODE-007", Stage.MACHINE, "The nodes' clocks differ", """
+                corosync does not depend on the clocks. But logins, certificates, lock expiry and the order of log
+                lines do. The doctor reports a difference of 2 s or more, after allowing for the duration of the
+                query.
                 """);
     }
 
@@ -24,7 +25,7 @@ public final class Clocks extends Check {
         List<Answer> told = exam.cluster().answers().stream()
                 .filter(answer -> answer.facts() != null)
                 .toList();
-        // of two, the asker is taken to be right
+        // With fewer than three nodes there is no majority, so the local clock is taken as correct.
         long usualMs = told.size() < 3
                 ? 0
                 : told.stream().map(Answer::skewMs).sorted().toList().get(told.size() / 2);
@@ -37,9 +38,9 @@ public final class Clocks extends Check {
                                 "the clock of " + exam.cluster().title(answer.id()) + " is "
                                         + Words.duration(Math.abs(offMs)) + (offMs > 0 ? " ahead" : " behind"))
                         .because("compared with " + (told.size() < 3 ? "this node" : "most nodes")
-                                + " while it was asked")
+                                + " at the time of the query")
                         .remedy(
-                                "Have it set by the network.",
+                                "Enable time synchronization (NTP) on that node.",
                                 exam.commands().on(answer.id(), "timedatectl set-ntp true"));
             }
         }

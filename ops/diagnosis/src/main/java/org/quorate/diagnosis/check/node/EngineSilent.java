@@ -13,13 +13,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** An engine does not answer. */
+/** Reports a corosync process that is running but does not answer queries. */
 public final class EngineSilent extends Check {
 
     public EngineSilent() {
-        super("QR-NODE-004", Stage.SYMPTOM, "An engine does not answer", """
-                Its process runs, and has not told its state in two seconds. corosync answers nothing while it forms
-                a ring, so this may be the network's fault. Else the process hangs or the machine is overloaded.
+        super("QR-NODE-004", Stage.SYMPTOM, "corosync is unresponsive", """
+                The corosync process is running, but did not report its state within 2 s. corosync does not answer
+                while it forms a new membership, so the cause may be the network. Otherwise the process hangs or the
+                machine is overloaded.
                 """);
     }
 
@@ -28,7 +29,7 @@ public final class EngineSilent extends Check {
         for (Node node : exam.nodes()) {
             NodeFacts facts = node.facts();
             boolean isLate = facts.unknown().getOrDefault(NodeFacts.RING, "").equals(NodeFacts.LATE);
-            // on an overloaded machine it is the doctor that is late
+            // On an overloaded machine, the doctor itself may be the one that is slow.
             boolean isAwake = facts.unknown().size() == 1
                     && facts.machine() != null
                     && facts.machine().load() < facts.machine().processors();
@@ -40,17 +41,18 @@ public final class EngineSilent extends Check {
                     && !exam.isExplained(Subject.node(node.id()))
                     && !exam.isInTransition()) {
                 Draft draft = exam.report(
-                                Severity.FAILURE, node.id(), "the engine of " + node + " runs, and does not answer")
+                                Severity.FAILURE, node.id(), "corosync on " + node + " is running but unresponsive")
                         .explains(Subject.node(node.id()));
                 Machine machine = facts.machine();
                 if (machine != null) {
                     draft.because(String.format(
                             Locale.ROOT,
-                            "the load there is %.1f on %s",
+                            "the node's load average is %.1f on %s",
                             machine.load(),
-                            Words.count(machine.processors(), "processor")));
+                            Words.count(machine.processors(), "CPU")));
                 }
-                draft.remedy("If it stays so, restart it.", exam.commands().engine("restart", node));
+                draft.remedy(
+                        "If this persists, restart corosync.", exam.commands().engine("restart", node));
             }
         }
     }

@@ -8,14 +8,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** A node's processors are kept slow. */
+/** Reports a CPU frequency governor that keeps the CPUs at their lowest frequency. */
 public final class Governor extends Check {
 
     public Governor() {
-        super("QR-NODE-006", Stage.MACHINE, "A node's processors are kept slow", """
-                The governor powersave holds a processor at its lowest frequency, except with the drivers
-                intel_pstate and amd-pstate-epp, which mean something else by it. The token then takes longer at
-                this node.
+        super("QR-NODE-006", Stage.MACHINE, "A node's CPUs run at their lowest frequency", """
+                The powersave governor holds a CPU at its lowest frequency, so the token takes longer to pass this
+                node. The drivers intel_pstate and amd-pstate-epp are not affected, because powersave has a
+                different meaning there.
                 """);
     }
 
@@ -26,10 +26,10 @@ public final class Governor extends Check {
             if (machine != null
                     && machine.governor().equals("powersave")
                     && !List.of("intel_pstate", "amd-pstate-epp").contains(machine.driver())) {
-                exam.report(Severity.WARNING, node.id(), "the processors of " + node + " run at their lowest frequency")
+                exam.report(Severity.WARNING, node.id(), "the CPUs of " + node + " run at their lowest frequency")
                         .because("the governor is powersave, with the driver " + machine.driver())
                         .remedy(
-                                "Choose another governor, and have that done at each boot.",
+                                "Switch to another governor, and make the setting persist across reboots.",
                                 exam.commands()
                                         .on(
                                                 node.id(),

@@ -18,14 +18,15 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A node is starting or stopping. */
+/** Notes that a node is starting or stopping, which suppresses the findings about its links and membership. */
 public final class JustStarted extends Check {
     private static final long SETTLING_MS = 15_000;
 
     public JustStarted() {
         super("QR-NODE-001", Stage.TRANSITION, "A node is starting or stopping", """
-                Its engine has run for less than 15 seconds, or it has left in order that long ago, or systemd is starting or stopping it. Links and
-                membership take a moment, so nothing is said about them yet.
+                corosync on the node started, or left the cluster cleanly, less than 15 seconds ago, or systemd is
+                starting or stopping it. Links and membership need a moment to settle, so the doctor does not report
+                on them yet.
                 """);
     }
 
@@ -52,10 +53,15 @@ public final class JustStarted extends Check {
     private static void report(Examination exam, long id) {
         exam.report(Severity.NOTE, id, exam.cluster().title(id) + " is starting or stopping")
                 .explains(Subject.node(id))
-                .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
+                .remedy(
+                        "Run the doctor again in a few seconds.",
+                        exam.commands().quorate("doctor"));
     }
 
-    /** Nodes look at themselves at slightly different times. */
+    /**
+     * Returns whether the process or the unit is running. Either counts, because the facts are collected at slightly
+     * different times.
+     */
     private static boolean isAlive(Node node) {
         return node.facts().program(Program.ENGINE).isPresent()
                 || node.facts().unit(Unit.ENGINE).filter(Unit::isActive).isPresent();
@@ -67,7 +73,7 @@ public final class JustStarted extends Check {
                 .anyMatch(ring -> ring.cause().equals("leave") && ring.left().contains(id));
     }
 
-    /** Not one that fails and is started again and again. */
+    /** Returns whether systemd is starting or stopping the unit. A unit in a crash loop does not count. */
     private static boolean isChanging(Node node, String unit) {
         return node.facts()
                 .unit(unit)
@@ -105,9 +111,11 @@ public final class JustStarted extends Check {
                 .allMatch(ring ->
                         ring.groups().getOrDefault(Ring.TREE_GROUP, List.of()).contains(node.id()));
         if (tree != null && !(tree.state() == Tree.State.WRITABLE && isInGroup)) {
-            exam.report(Severity.NOTE, node.id(), "the file system of " + node + " is starting or stopping")
+            exam.report(Severity.NOTE, node.id(), "pmxcfs on " + node + " is starting or stopping")
                     .explains(Subject.files(node.id()))
-                    .remedy("Ask again in a few seconds.", exam.commands().quorate("doctor"));
+                    .remedy(
+                            "Run the doctor again in a few seconds.",
+                            exam.commands().quorate("doctor"));
         }
     }
 }

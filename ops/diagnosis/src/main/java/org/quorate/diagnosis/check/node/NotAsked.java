@@ -8,13 +8,13 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A node could not be asked. */
+/** Reports a node that could not be queried although {@code --cluster} requires every node to answer. */
 public final class NotAsked extends Check {
 
     public NotAsked() {
-        super("QR-NODE-010", Stage.RISK, "A node could not be asked", """
-                With --cluster every node has to tell its facts: by the service quorate-api on port 8006, or by
-                root's ssh. What only that node could see is unknown.
+        super("QR-NODE-010", Stage.RISK, "A node could not be queried", """
+                With --cluster, every node must report its state, either through the quorate-api service on port
+                8006 or over ssh as root. Problems that are visible only on that node remain unknown.
                 """);
     }
 
@@ -22,10 +22,10 @@ public final class NotAsked extends Check {
     public void examine(Examination exam) {
         for (Answer answer : exam.everyNodeMustAnswer() ? exam.cluster().answers() : List.<Answer>of()) {
             if (answer.facts() == null && !exam.isExplained(Subject.node(answer.id()))) {
-                exam.report(Severity.WARNING, answer.id(), exam.cluster().title(answer.id()) + " could not be asked")
+                exam.report(Severity.WARNING, answer.id(), exam.cluster().title(answer.id()) + " could not be queried")
                         .because(answer.failure())
                         .remedy(
-                                "Start the service there, and open TCP port 8006 to it.",
+                                "Start quorate-api on that node, and open its TCP port 8006.",
                                 exam.commands().on(answer.id(), "systemctl restart quorate-api"));
             }
         }

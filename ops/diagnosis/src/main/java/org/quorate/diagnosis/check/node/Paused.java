@@ -9,13 +9,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** An engine is paused. */
+/** Reports a corosync process that is stopped or frozen. */
 public final class Paused extends Check {
 
     public Paused() {
-        super("QR-NODE-002", Stage.STANDSTILL, "An engine is paused", """
-                The process corosync has been stopped by a signal or a debugger, or frozen by systemd. The others
-                have given the node up, or will within the token timeout. When it goes on it joins them again.
+        super("QR-NODE-002", Stage.STANDSTILL, "corosync is paused", """
+                The corosync process was stopped by a signal or a debugger, or frozen by systemd. The other nodes
+                have evicted the node, or will do so within the token timeout. The node rejoins when the process
+                resumes.
                 """);
     }
 
@@ -27,15 +28,14 @@ public final class Paused extends Check {
             node.facts()
                     .program(Program.ENGINE)
                     .filter(engine -> engine.stopped() || isFrozen)
-                    .ifPresent(engine -> exam.report(
-                                    Severity.FAILURE, node.id(), "the engine of " + node + " is paused")
+                    .ifPresent(engine -> exam.report(Severity.FAILURE, node.id(), "corosync on " + node + " is paused")
                             .because(
                                     isFrozen
                                             ? "systemd has frozen corosync.service"
-                                            : "process " + engine.pid() + " is in the state T (stopped)")
+                                            : "process " + engine.pid() + " is in state T (stopped)")
                             .explains(Subject.node(node.id()))
                             .remedy(
-                                    "Let it go on.",
+                                    "Resume corosync.",
                                     exam.commands()
                                             .on(
                                                     node.id(),

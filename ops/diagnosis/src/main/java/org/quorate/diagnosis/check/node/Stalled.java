@@ -10,14 +10,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** An engine has stood still. */
+/** Reports that corosync was not scheduled for a long time within the last hour. */
 public final class Stalled extends Check {
     private static final Duration LATELY = Duration.ofHours(1);
 
     public Stalled() {
-        super("QR-NODE-009", Stage.PAST, "An engine has stood still", """
-                Within the last hour it got no processor for most of a token timeout. The machine was overloaded or
-                swapping, or as a virtual machine it was paused, moved or snapshotted.
+        super("QR-NODE-009", Stage.PAST, "corosync has stalled", """
+                Within the last hour, corosync got no CPU time for most of a token timeout. The machine was
+                overloaded or swapping or, if it is a VM, it was paused, migrated or snapshotted.
                 """);
     }
 
@@ -34,7 +34,7 @@ public final class Stalled extends Check {
                 exam.report(
                                 Severity.WARNING,
                                 node.id(),
-                                "the engine of " + node + " has stood still "
+                                "corosync on " + node + " has stalled "
                                         + (stalls.size() == 1 ? "once" : stalls.size() + " times")
                                         + " in the last hour")
                         .because(stalls.stream()
@@ -43,7 +43,8 @@ public final class Stalled extends Check {
                                         + exam.when(node, stall.atMs()))
                                 .toList())
                         .remedy(
-                                "Find what ran then. When that is mended, this forgets the stalls.",
+                                "Find out what was running at that time."
+                                        + " Once the cause is fixed, this command clears the recorded stalls.",
                                 exam.commands()
                                         .on(
                                                 node.id(),

@@ -8,15 +8,15 @@ import org.quorate.diagnosis.finding.Check;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 
-/** An engine gets too little processor time. */
+/** Reports a CPU quota that is too low for corosync. */
 public final class Starved extends Check {
     private static final Pattern BELOW_A_SECOND = Pattern.compile("([0-9.]{1,12})(ms|us)");
     private static final int ENOUGH_MS = 500;
 
     public Starved() {
-        super("QR-NODE-003", Stage.STANDSTILL, "An engine gets too little processor time", """
-                Its service has a CPUQuota below half a processor, so the kernel stops it for part of every period.
-                Under load it then holds the token up for all.
+        super("QR-NODE-003", Stage.STANDSTILL, "corosync gets too little CPU time", """
+                corosync.service has a CPUQuota below 50 %, so the kernel throttles it for part of every period.
+                Under load it then delays the token for the whole cluster.
                 """);
     }
 
@@ -26,10 +26,11 @@ public final class Starved extends Check {
             node.facts()
                     .unit(Unit.ENGINE)
                     .filter(unit -> isTight(unit.cpuQuota()))
-                    .ifPresent(unit -> exam.reportCause(node, "the engine of " + node + " is starved of processor time")
-                            .because("corosync.service may use " + unit.cpuQuota() + " of each second (CPUQuota)")
+                    .ifPresent(unit -> exam.reportCause(node, "corosync on " + node + " gets too little CPU time")
+                            .because("corosync.service may use " + unit.cpuQuota()
+                                    + " of CPU time per second (CPUQuota)")
                             .remedy(
-                                    "Take the limit away.",
+                                    "Remove the CPU quota.",
                                     exam.commands().on(node.id(), "systemctl set-property corosync CPUQuota=")));
         }
     }

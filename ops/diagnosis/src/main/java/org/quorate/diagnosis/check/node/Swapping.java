@@ -6,13 +6,13 @@ import org.quorate.diagnosis.finding.Check;
 import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Stage;
 
-/** A node's cluster processes are swapped out. */
+/** Reports that corosync or pmxcfs is partly swapped out. */
 public final class Swapping extends Check {
 
     public Swapping() {
         super("QR-NODE-005", Stage.MACHINE, "A node's cluster processes are swapped out", """
-                A quarter or more of the engine or the file system is in swap. Each page that they need again stops
-                them for as long as the disk takes, and the ring with them.
+                At least a quarter of the memory of corosync or pmxcfs is in swap. Whenever the process needs such a
+                page, it stalls until the disk has delivered it, and the cluster stalls with it.
                 """);
     }
 
@@ -24,10 +24,10 @@ public final class Swapping extends Check {
                     .findFirst()
                     .ifPresent(
                             program -> exam.reportCause(node, program.name() + " on " + node + " is swapped out")
-                                    .because((program.swappedKib() >> 10) + " MiB of it are in swap, "
+                                    .because((program.swappedKib() >> 10) + " MiB are in swap, "
                                             + (program.residentKib() >> 10) + " MiB in memory")
                                     .remedy(
-                                            "Free memory there. This keeps the two services out of swap from now on.",
+                                            "Free some memory on that node. This command keeps both services out of swap from now on.",
                                             exam.commands()
                                                     .on(
                                                             node.id(),

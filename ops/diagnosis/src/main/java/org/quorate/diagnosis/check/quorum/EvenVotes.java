@@ -6,13 +6,13 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** An even number of votes has no tie-breaker. */
+/** Reports an even number of votes without a tie-breaker. */
 public final class EvenVotes extends Check {
 
     public EvenVotes() {
-        super("QR-QUORUM-005", Stage.RISK, "An even number of votes has no tie-breaker", """
-                If the network parts the cluster in the middle, neither half has quorum. With four votes that is a
-                warning. With more it is a note.
+        super("QR-QUORUM-005", Stage.RISK, "The number of votes is even, and there is no tie-breaker", """
+                If a network partition splits the votes evenly, neither partition has quorum. With four votes this
+                is a warning. With more votes it is a note.
                 """);
     }
 
@@ -30,9 +30,11 @@ public final class EvenVotes extends Check {
             exam.report(
                             expected == 4 ? Severity.WARNING : Severity.NOTE,
                             0,
-                            "a cut in the middle leaves neither half with quorum")
+                            "an even split of the cluster would leave neither partition with quorum")
                     .because("there are " + expected + " votes, and no tie-breaker")
-                    .remedy("Add a vote from any small machine. This tells how.", "pvecm help qdevice setup");
+                    .remedy(
+                            "Add a QDevice as a tie-breaker; any small machine can host it. This command shows how to set it up.",
+                            "pvecm help qdevice setup");
         }
     }
 }

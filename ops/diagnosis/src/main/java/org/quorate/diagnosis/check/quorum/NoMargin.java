@@ -9,12 +9,12 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** One more failure ends the quorum. */
+/** Reports that the cluster would lose quorum if one more node failed. */
 public final class NoMargin extends Check {
 
     public NoMargin() {
-        super("QR-QUORUM-004", Stage.RISK, "One more failure ends the quorum", """
-                The ring has quorum, and would lose it with one of its nodes. Do not restart a node now.
+        super("QR-QUORUM-004", Stage.RISK, "One more node failure would lose quorum", """
+                The cluster has quorum, but would lose it if one more node failed. Do not restart a node now.
                 """);
     }
 
@@ -33,15 +33,16 @@ public final class NoMargin extends Check {
                 .map(member -> exam.cluster().title(member.getKey()))
                 .toList();
         if (!vital.isEmpty() && !votes.flags().contains("auto_tie_breaker")) {
-            Draft draft = exam.report(Severity.WARNING, 0, "one more node lost means no quorum")
+            Draft draft = exam.report(Severity.WARNING, 0, "the cluster loses quorum if one more node fails")
                     .because(votes.total() + " of " + Words.count(votes.expected(), "vote") + " are present, and "
-                            + votes.quorum() + " needed")
-                    .because("it cannot do without " + String.join(" or ", vital));
+                            + votes.quorum() + " are needed")
+                    .because("quorum is lost without " + String.join(" or ", vital));
             if (votes.total() < votes.expected()) {
-                draft.remedy("Bring the missing votes back before you touch another node.");
+                draft.remedy("Restore the missing votes before you stop or restart another node.");
             } else {
                 draft.remedy(
-                        "Add a node, or a vote from any small machine. This tells how.", "pvecm help qdevice setup");
+                        "Add a node, or a QDevice on any small machine. This command shows how to set up a QDevice.",
+                        "pvecm help qdevice setup");
             }
         }
     }

@@ -9,14 +9,15 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** There is no quorum. */
+/** Reports that the local node has no quorum. */
 public final class NoQuorum extends Check {
 
     public NoQuorum() {
         super("QR-QUORUM-002", Stage.CONSEQUENCE, "There is no quorum", """
-                The nodes that this one sees have too few votes, so /etc/pve is read-only and no guest starts. Bring
-                the others back. Only if they are surely switched off, 'pvecm expected' lets the rest go on.
-                If they were only cut off and wrote too, one side loses its changes; see 'quorate fs conflicts'.
+                The nodes in this node's partition have too few votes, so /etc/pve is read-only and no guest can
+                start. Bring the other nodes back. Only if you are certain that they are powered off, use
+                'pvecm expected' to give the remaining nodes quorum. If they were merely unreachable and also wrote
+                to /etc/pve (split brain), one side loses its changes; see 'quorate fs conflicts'.
                 """);
     }
 
@@ -33,15 +34,17 @@ public final class NoQuorum extends Check {
                         Severity.FAILURE,
                         isElsewhere ? own.id() : 0,
                         (isElsewhere ? own.toString() : "the cluster") + " has no quorum, so nothing can be written")
-                .because("this ring has " + votes.total() + " of " + Words.count(votes.expected(), "vote")
+                .because("this partition has " + votes.total() + " of " + Words.count(votes.expected(), "vote")
                         + ", and needs " + votes.quorum());
         if (votes.flags().contains("wait_for_all")) {
-            draft.because("with wait_for_all it needs to have seen all nodes once since its start");
+            draft.because(
+                    "with wait_for_all there is no quorum until all nodes have been online together once since the start");
         }
         draft.remedy(
                 isElsewhere
-                        ? "Mend what is listed above. The others have quorum: do not lower the expected votes here."
-                        : "Mend what is listed above. Only if the missing nodes are surely off: pvecm expected "
+                        ? "Fix the problems listed above. The other nodes have quorum, so do not lower the expected votes here."
+                        : "Fix the problems listed above. Only if you are certain that"
+                                + " the missing nodes are powered off, run: pvecm expected "
                                 + Math.max(1, votes.total()));
     }
 }

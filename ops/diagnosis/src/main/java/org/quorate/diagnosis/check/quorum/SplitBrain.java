@@ -10,16 +10,17 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** Two parts have quorum at once. */
+/** Reports two partitions that both have quorum. */
 public final class SplitBrain extends Check {
 
     public SplitBrain() {
-        super("QR-QUORUM-001", Stage.STANDSTILL, "Two parts have quorum at once", """
-                Two rings without a common node are both quorate, as after 'pvecm expected' on a node that was only
-                cut off. Both write, and when they meet, the files of one side replace those of the other. Stop the
-                smaller side, and back up its files before it joins again. Among Quorate nodes, a side with lowered
-                expected votes loses against what a real quorum wrote; otherwise the side with more changes wins.
-                On a Quorate node that lost, 'quorate fs conflicts' lists and restores its changes.
+        super("QR-QUORUM-001", Stage.STANDSTILL, "Split brain: two partitions have quorum", """
+                Two partitions with no node in common are both quorate. This happens, for example, after
+                'pvecm expected' on a node that was merely cut off from the network. Both partitions accept writes,
+                and when they merge, the files of one side replace those of the other. Stop the smaller side, and
+                back up its files before it rejoins. Among Quorate nodes, a side with lowered expected votes loses
+                against what a real quorum wrote; otherwise the side with more changes wins. On a Quorate node that
+                lost, 'quorate fs conflicts' lists and restores its changes.
                 """);
     }
 
@@ -33,16 +34,16 @@ public final class SplitBrain extends Check {
                     && ring.quorate()
                     && ring.votes() != null
                     && Collections.disjoint(ring.members(), main.members())) {
-                exam.report(Severity.FAILURE, node.id(), "split brain: " + node + " has quorum apart from the others")
+                exam.report(Severity.FAILURE, node.id(), "split brain: " + node + " has quorum in a separate partition")
                         .because("its ring " + ring.id() + " expects "
                                 + Words.count(ring.votes().expected(), "vote") + " and has "
                                 + ring.votes().total())
                         .because("the ring " + main.id() + " of "
                                 + Words.all(main.members().stream()
                                         .map(exam.cluster()::title)
-                                        .toList()) + " has quorum, too")
+                                        .toList()) + " also has quorum")
                         .remedy(
-                                "Stop that node's engine now. Save what was written there, with 'quorate fs backup', before it joins again."
+                                "Stop corosync on that node now. Save its changes with 'quorate fs backup' before it rejoins."
                                         + " Afterwards 'quorate fs conflicts' on the side that lost lists its changes.",
                                 exam.cluster().practice() != null
                                         ? exam.commands().quorate("stop " + node.id())

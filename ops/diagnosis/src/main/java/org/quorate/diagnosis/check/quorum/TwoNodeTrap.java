@@ -9,14 +9,15 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** With two_node both nodes can have quorum. */
+/** Reports the risk of a split brain that comes with {@code two_node}. */
 public final class TwoNodeTrap extends Check {
 
     public TwoNodeTrap() {
-        super("QR-QUORUM-006", Stage.RISK, "With two_node both nodes can have quorum", """
-                After a cut each of the two nodes goes on, and only fencing that switches the other off prevents two
-                writers. A watchdog does not, nor does /etc/pve. And after a loss of power one node alone waits for
-                the other, unless wait_for_all is off, which is worse.
+        super("QR-QUORUM-006", Stage.RISK, "With two_node, both nodes can have quorum", """
+                After a network partition, each of the two nodes keeps quorum. Only fencing that powers off the
+                other node prevents a split brain; neither a watchdog nor /etc/pve does. Also, after a power failure
+                a single node waits for the other before it gets quorum, unless wait_for_all is off, which is more
+                dangerous.
                 """);
     }
 
@@ -29,7 +30,7 @@ public final class TwoNodeTrap extends Check {
         }
         List<String> traps = new ArrayList<>();
         if (own.tree() != null) {
-            traps.add("after a cut both nodes write to /etc/pve, and the changes of one are lost");
+            traps.add("after a network partition both nodes can write to /etc/pve, and one node's changes are lost");
         }
         if (settings.number("quorum.wait_for_all") == 0) {
             traps.add("without wait_for_all a node that was fenced starts with quorum, and fences the other");
@@ -40,13 +41,14 @@ public final class TwoNodeTrap extends Check {
         exam.report(
                         traps.isEmpty() ? Severity.NOTE : Severity.WARNING,
                         0,
-                        "with two_node both nodes keep their quorum after a cut")
+                        "with two_node, both nodes keep quorum after a network partition (split brain)")
                 .because(
                         traps.isEmpty()
-                                ? List.of("that is safe only with fencing that switches the other node off")
+                                ? List.of("this is safe only with fencing that powers off the other node")
                                 : traps)
                 .remedy(
-                        "Remove two_node, and get a third vote from any small machine. This tells how.",
+                        "Remove two_node, and add a QDevice on any small machine as a third vote."
+                                + " This command shows how to set it up.",
                         "pvecm help qdevice setup");
     }
 }

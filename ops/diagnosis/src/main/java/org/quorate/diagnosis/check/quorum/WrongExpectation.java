@@ -9,14 +9,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The expected votes are not those of the node list. */
+/** Reports expected votes that do not match the votes in the node list. */
 public final class WrongExpectation extends Check {
 
     public WrongExpectation() {
-        super("QR-QUORUM-003", Stage.SYMPTOM, "The expected votes are not those of the node list", """
-                All nodes are there, and more votes are expected than they have, so the cluster bears fewer failures
-                than it could. Or fewer are expected, as after 'pvecm expected', and the missing nodes could make a
-                second quorum.
+        super("QR-QUORUM-003", Stage.SYMPTOM, "The expected votes do not match the node list", """
+                Either all nodes are online but more votes are expected than they have, so the cluster tolerates
+                fewer failures than it could. Or fewer votes are expected, for example after 'pvecm expected', so
+                the missing nodes could form a second quorate partition.
                 """);
     }
 
@@ -39,16 +39,18 @@ public final class WrongExpectation extends Check {
             Draft draft = exam.report(
                             ring.quorate() ? Severity.WARNING : Severity.FAILURE,
                             0,
-                            Words.count(votes.expected(), "vote") + " expected, while the listed nodes have " + listed)
+                            "the cluster expects " + Words.count(votes.expected(), "vote")
+                                    + ", but the listed nodes have " + listed)
                     .because("quorum is " + votes.quorum() + ", and " + votes.total() + " are present");
             if (isWhole) {
                 draft.remedy(
-                        "Expect what there is. Remove expected_votes from corosync.conf if it is set.",
+                        "Set the expected votes to " + listed
+                                + ". Remove expected_votes from corosync.conf if it is set.",
                         exam.commands()
                                 .on(ring.members().getFirst(), exam.commands().quorate("quorumtool -e " + listed)));
             } else {
-                draft.remedy(
-                        "Bring the missing nodes back one at a time, so that each meets this ring first. Or remove them by 'pvecm delnode'.");
+                draft.remedy("Bring the missing nodes back one at a time, so that each joins this"
+                        + " partition instead of forming another. Or remove them with 'pvecm delnode'.");
             }
         }
     }

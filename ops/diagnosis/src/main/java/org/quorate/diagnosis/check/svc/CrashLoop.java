@@ -10,15 +10,16 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** An engine ends again and again. */
+/** Reports that corosync is in a crash loop. */
 public final class CrashLoop extends Check {
     private static final Duration LATELY = Duration.ofMinutes(2);
     private static final int OFTEN = 3;
 
     public CrashLoop() {
-        super("QR-SVC-004", Stage.SERVICE, "An engine ends again and again", """
-                It has started three times within two minutes without having been stopped, so something kills it or
-                it gives up, and systemd starts it anew. Each time the others form two rings.
+        super("QR-SVC-004", Stage.SERVICE, "corosync is in a crash loop", """
+                corosync has started three times within two minutes without a clean stop. It keeps exiting or being
+                killed, and systemd keeps restarting it. Each restart causes two membership changes on the other
+                nodes.
                 """);
     }
 
@@ -26,8 +27,7 @@ public final class CrashLoop extends Check {
     public void examine(Examination exam) {
         for (Node node : exam.nodes()) {
             if (isIn(node)) {
-                Draft draft = exam.report(
-                                Severity.FAILURE, node.id(), "the engine of " + node + " ends again and again")
+                Draft draft = exam.report(Severity.FAILURE, node.id(), "corosync on " + node + " is in a crash loop")
                         .because("it has started "
                                 + node.facts()
                                         .recent(Event.Kind.STARTED, LATELY)
@@ -35,9 +35,9 @@ public final class CrashLoop extends Check {
                         .explains(Subject.node(node.id()));
                 node.facts().recent(Event.Kind.PROBLEM, LATELY).stream()
                         .reduce((_, later) -> later)
-                        .ifPresent(last -> draft.because("its last complaint: " + last.text()));
+                        .ifPresent(last -> draft.because("its last warning or error: " + last.text()));
                 draft.remedy(
-                        "Find out why it ends.",
+                        "Check its log to find out why it exits.",
                         exam.cluster().practice() != null
                                 ? exam.commands().quorate("logs " + node.id())
                                 : exam.commands().on(node.id(), "journalctl -u corosync -n 100 --no-pager"));

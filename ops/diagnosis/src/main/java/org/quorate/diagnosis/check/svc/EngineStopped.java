@@ -12,13 +12,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** An engine does not run. */
+/** Reports a node that has a corosync.conf but does not run corosync. */
 public final class EngineStopped extends Check {
 
     public EngineStopped() {
-        super("QR-SVC-001", Stage.SERVICE, "An engine does not run", """
-                The node has a corosync.conf, and no process corosync. If services have failed, the remedy starts
-                them in their order: the file system first, since it may bring a newer corosync.conf.
+        super("QR-SVC-001", Stage.SERVICE, "corosync is not running", """
+                The node has a corosync.conf, but no corosync process. If other services have failed too, the
+                suggested command starts them in dependency order. pve-cluster comes first, because it may provide a
+                newer corosync.conf.
                 """);
     }
 
@@ -31,18 +32,18 @@ public final class EngineStopped extends Check {
                     && !facts.unknown().containsKey(NodeFacts.PROGRAMS)
                     && !facts.unknown().containsKey(NodeFacts.RING);
             if (isGone && facts.conf() != null && !exam.isExplained(Subject.node(node.id()))) {
-                Draft draft = exam.report(Severity.FAILURE, node.id(), "the engine of " + node + " does not run")
+                Draft draft = exam.report(Severity.FAILURE, node.id(), "corosync is not running on " + node)
                         .explains(Subject.node(node.id()));
                 draft.because(facts.unit(Unit.ENGINE)
                         .map(unit -> StoppedServices.state(exam, node, unit))
-                        .orElse("it has no process"));
+                        .orElse("there is no corosync process"));
                 facts.events().stream()
                         .filter(event -> event.kind() != Event.Kind.TOKEN_TIMES)
                         .reduce((_, later) -> later)
-                        .ifPresent(last -> draft.because("its last words, at " + exam.when(node, last.atMs()) + ": "
-                                + (last.kind() == Event.Kind.RING ? "the ring " : "") + last.text()));
+                        .ifPresent(last -> draft.because("its last logged event, at " + exam.when(node, last.atMs())
+                                + ": " + (last.kind() == Event.Kind.RING ? "new ring " : "") + last.text()));
                 draft.remedy(
-                        "Start it.",
+                        "Start corosync.",
                         facts.unit(Unit.ENGINE).isEmpty()
                                 ? exam.commands().engine("start", node)
                                 : StoppedServices.start(exam, node, Unit.ENGINE));

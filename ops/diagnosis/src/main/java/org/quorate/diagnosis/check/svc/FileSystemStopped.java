@@ -11,13 +11,14 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** A cluster file system does not run. */
+/** Reports a node that has a pmxcfs database but does not run pmxcfs. */
 public final class FileSystemStopped extends Check {
 
     public FileSystemStopped() {
-        super("QR-SVC-002", Stage.SERVICE, "A cluster file system does not run", """
-                The node has the file system's data base, and /etc/pve is not mounted, or its process is gone.
-                Proxmox's page shows such a node with a red X, although it may be in the ring.
+        super("QR-SVC-002", Stage.SERVICE, "pmxcfs is not running", """
+                The node has a pmxcfs database, but /etc/pve is not mounted or the pmxcfs process has exited. The
+                Proxmox VE web interface shows such a node with a red X, although it may be in the corosync
+                membership.
                 """);
     }
 
@@ -28,16 +29,15 @@ public final class FileSystemStopped extends Check {
             if (tree != null
                     && List.of(Tree.State.NOT_MOUNTED, Tree.State.STALE).contains(tree.state())
                     && !exam.isExplained(Subject.files(node.id()))) {
-                Draft draft = exam.report(
-                                Severity.FAILURE, node.id(), "the cluster file system of " + node + " does not run")
+                Draft draft = exam.report(Severity.FAILURE, node.id(), "pmxcfs is not running on " + node)
                         .because(tree.mount()
                                 + (tree.state() == Tree.State.STALE
-                                        ? " is mounted, and its process is gone"
+                                        ? " is mounted, but the pmxcfs process has exited"
                                         : " is not mounted"))
                         .explains(Subject.files(node.id()));
                 node.facts().unit(Unit.FILES).ifPresent(unit -> draft.because(StoppedServices.state(exam, node, unit)));
                 draft.remedy(
-                        "Start it.",
+                        "Start pmxcfs.",
                         exam.cluster().practice() != null
                                 ? exam.commands().engine("restart", node)
                                 : StoppedServices.start(exam, node, Unit.FILES));

@@ -13,13 +13,13 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.finding.Subject;
 
-/** Services around the cluster have failed. */
+/** Reports failed services that depend on corosync or pmxcfs. */
 public final class StoppedServices extends Check {
 
     public StoppedServices() {
-        super("QR-SVC-003", Stage.SERVICE, "Services around the cluster have failed", """
-                A service that needs the engine or the file system has failed. The remedy starts all that are down,
-                each after those that it needs.
+        super("QR-SVC-003", Stage.SERVICE, "Services that depend on the cluster have failed", """
+                A service that needs corosync or pmxcfs has failed. The suggested command starts all services that
+                are down, in dependency order.
                 """);
     }
 
@@ -40,7 +40,7 @@ public final class StoppedServices extends Check {
                                 .map(unit -> state(exam, node, unit))
                                 .toList())
                         .remedy(
-                                "Start them in their order. 'journalctl -u NAME' tells why they failed.",
+                                "Start the services in dependency order. 'journalctl -u NAME' shows why a service failed.",
                                 start(exam, node, failed.getFirst().name()));
             }
         }
@@ -53,7 +53,10 @@ public final class StoppedServices extends Check {
                 + (unit.result().equals("success") ? "" : " (" + unit.result() + ", status " + unit.status() + ')');
     }
 
-    /** That one and all that should run and do not; the facts have them in their order. */
+    /**
+     * Returns a command that starts the wanted unit and every other unit that should be running but is not. The facts
+     * list the units in start order.
+     */
     static String start(Examination exam, Node node, String wanted) {
         List<Unit> down = node.facts().units().stream()
                 .filter(unit -> unit.name().equals(wanted)

@@ -10,14 +10,16 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The timeouts come near the watchdog. */
+/** Reports timeouts that are so long that a failover comes close to the watchdog timeout. */
 public final class NearWatchdog extends Check {
 
     public NearWatchdog() {
-        super("QR-TIME-002", Stage.RISK, "The timeouts come near the watchdog", """
-                After a failure no node has a ring for the token and the consensus timeout. Proxmox's HA resets a
-                node after 60 seconds without one, so from 45 seconds on one failure can reset all nodes. With
-                default timeouts that is so from 29 nodes on.
+        super("QR-TIME-002", Stage.RISK, "The failover time is close to the watchdog timeout", """
+                After a node fails, the cluster has no membership for the token timeout plus the consensus timeout.
+                Proxmox VE HA resets a node after 60 seconds without one, so from a sum of 45 seconds a single
+                failure can reset all nodes. With corosync's defaults (token 3000, token_coefficient 650), this
+                applies from 29 nodes. The suggested command sets token to 3000 and token_coefficient to 125, the
+                value that 'pvecm create' writes.
                 """);
     }
 
@@ -34,13 +36,15 @@ public final class NearWatchdog extends Check {
             exam.report(
                             Severity.WARNING,
                             0,
-                            "a new ring takes " + Words.duration(timeouts.failoverMs()) + ", near the watchdog's 60 s")
+                            "a failover takes " + Words.duration(timeouts.failoverMs())
+                                    + ", close to the watchdog timeout of 60 s")
                     .because("token is " + timeouts.tokenMs() + " ms with " + timeouts.nodes() + " nodes, consensus "
                             + timeouts.consensusMs() + " ms")
-                    .because(isArmed ? "watchdog-mux runs" : "no watchdog-mux runs now")
+                    .because(isArmed ? "watchdog-mux is running" : "watchdog-mux is not running at the moment")
                     .because(exam.commands().obstaclesToSetTotem())
                     .remedy(
-                            "Go back to the default, with 125 ms for each node.",
+                            "Set token to its default of 3000 ms, and token_coefficient"
+                                    + " to 125 ms, as 'pvecm create' does (its default is 650 ms).",
                             exam.commands().setTotem(Map.of("token", 3000L, "token_coefficient", 125L)));
         }
     }

@@ -10,13 +10,14 @@ import org.quorate.diagnosis.finding.Examination;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** The token timeout is too short. */
+/** Reports a token timeout that is too short for the size and the latency of the cluster. */
 public final class ShortToken extends Check {
 
     public ShortToken() {
         super("QR-TIME-001", Stage.RISK, "The token timeout is too short", """
-                It should bear a second of stall and four rotations, where each node takes 10 ms and the measured
-                way to the next. With less, a moment of load ends the ring.
+                The token timeout should tolerate a stall of one second plus four token rotations. A rotation is
+                estimated as 10 ms per node plus the measured latency to the next node. With a shorter timeout, a
+                brief load peak causes a membership change.
                 """);
     }
 
@@ -42,7 +43,7 @@ public final class ShortToken extends Check {
                             + neededMs + " ms")
                     .because(exam.commands().obstaclesToSetTotem())
                     .remedy(
-                            "Raise it to that or to the default, whichever is more.",
+                            "Raise the token timeout to the required value or to the default of 3000 ms, whichever is higher.",
                             exam.commands().setTotem(Map.of("token", Math.max(3000, neededMs))));
         }
     }

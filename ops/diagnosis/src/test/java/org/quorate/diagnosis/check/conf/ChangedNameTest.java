@@ -15,6 +15,6 @@ class ChangedNameTest {
         Finding finding = ward.confAll("nodelist.node.1.ring1_addr", "b")
                 .all("/conf/resolved/b", "10.9.9.9")
                 .first(new ChangedName(), Severity.WARNING);
-        assertThat(finding.headline()).contains("b means 10.9.9.9 now, and the ring uses 10.77.1.2");
+        assertThat(finding.headline()).contains("b now resolves to 10.9.9.9, but corosync still uses 10.77.1.2");
     }
 }

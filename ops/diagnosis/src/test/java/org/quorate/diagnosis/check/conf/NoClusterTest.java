@@ -15,7 +15,7 @@ class NoClusterTest {
                 .set(1, "/conf", null)
                 .set(1, "/tree", null)
                 .first(new NoCluster(), Severity.NOTE);
-        assertThat(finding.headline()).contains("in no cluster");
+        assertThat(finding.headline()).contains("not part of a cluster");
         assertThat(finding.command()).isEqualTo("quorate up");
     }
 }

@@ -16,7 +16,7 @@ class NotLoadedTest {
                 .file(2, "totem.join", "60")
                 .file(3, "totem.join", "60")
                 .first(new NotLoaded(), Severity.WARNING);
-        assertThat(finding.headline()).contains("does not run with what its corosync.conf says");
+        assertThat(finding.headline()).contains("differs from its corosync.conf");
         assertThat(finding.command()).isEqualTo("quorate cfgtool -R");
     }
 }

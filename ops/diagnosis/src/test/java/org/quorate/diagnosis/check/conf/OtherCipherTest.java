@@ -13,7 +13,7 @@ class OtherCipherTest {
     @Test
     void clearTextBesideEncrypted() {
         Finding finding = ward.out(3).conf(3, "totem.crypto_cipher", "none").first(new OtherCipher(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("another cipher");
+        assertThat(finding.headline()).contains("a different cipher");
         assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

@@ -13,7 +13,7 @@ class OtherClusterNameTest {
     @Test
     void anotherName() {
         Finding finding = ward.file(3, "totem.cluster_name", "other").first(new OtherClusterName(), Severity.WARNING);
-        assertThat(finding.headline()).contains("another cluster_name");
+        assertThat(finding.headline()).contains("a different cluster_name");
         assertThat(finding.command()).isEqualTo(Ward.confOf1To3(""));
     }
 }

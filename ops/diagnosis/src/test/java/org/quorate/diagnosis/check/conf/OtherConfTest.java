@@ -14,7 +14,7 @@ class OtherConfTest {
     void anOldVersionThatHasEndedTheEngine() {
         Finding finding =
                 ward.noEngine(3).file(3, "totem.config_version", "1").first(new OtherConf(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("another config_version");
+        assertThat(finding.headline()).contains("a different config_version");
         assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

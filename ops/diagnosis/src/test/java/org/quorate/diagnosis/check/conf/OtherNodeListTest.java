@@ -14,7 +14,7 @@ class OtherNodeListTest {
     void otherVotes() {
         Finding finding =
                 ward.file(3, "nodelist.node.0.quorum_votes", "2").first(new OtherNodeList(), Severity.WARNING);
-        assertThat(finding.headline()).contains("another node list");
+        assertThat(finding.headline()).contains("a different node list");
         assertThat(finding.command()).isEqualTo(Ward.confOf1To3(""));
     }
 }

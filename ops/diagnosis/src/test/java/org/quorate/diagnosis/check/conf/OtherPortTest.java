@@ -14,7 +14,7 @@ class OtherPortTest {
     void itExplainsItsLink() {
         Finding finding =
                 ward.down(3, 1).conf(3, "totem.interface.1.mcastport", "5500").first(new OtherPort(), Severity.WARNING);
-        assertThat(finding.headline()).contains("another port");
+        assertThat(finding.headline()).contains("a different port");
         assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

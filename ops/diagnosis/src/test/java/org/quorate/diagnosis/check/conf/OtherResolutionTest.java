@@ -21,7 +21,7 @@ class OtherResolutionTest {
         Finding finding = ward.all("/conf/resolved/pvhp1", "10.77.0.1")
                 .set(1, "/conf/resolved/pvhp1", "127.0.1.1")
                 .first(new OtherResolution(), Severity.WARNING);
-        assertThat(finding.headline()).contains("pvhp1 means 127.0.1.1 on pvhp1 (node 1), but 10.77.0.1");
+        assertThat(finding.headline()).contains("pvhp1 resolves to 127.0.1.1 on pvhp1 (node 1), but to 10.77.0.1");
         assertThat(finding.command())
                 .isEqualTo("sed -i.old -E -e 's/\\spvhp1(\\s|$)/ /' -e '1i 10.77.0.1 pvhp1' /etc/hosts");
     }

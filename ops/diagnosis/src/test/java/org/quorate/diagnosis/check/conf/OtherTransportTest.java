@@ -13,7 +13,7 @@ class OtherTransportTest {
     @Test
     void udpuBesideKnet() {
         Finding finding = ward.out(3).conf(3, "totem.transport", "udpu").first(new OtherTransport(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("another transport");
+        assertThat(finding.headline()).contains("a different transport");
         assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 }

@@ -15,7 +15,7 @@ class UnusableConfTest {
         Finding finding = ward.noEngine(3)
                 .set(3, "/conf/refusal", "parser error: Missing closing brace")
                 .first(new UnusableConf(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("no engine starts with the corosync.conf of pvhp3");
+        assertThat(finding.headline()).contains("corosync cannot start with the corosync.conf of pvhp3");
         assertThat(finding.command()).isEqualTo(Ward.confOf1To3(Ward.RESTART));
     }
 
@@ -23,7 +23,7 @@ class UnusableConfTest {
     void aMissingKey() {
         Finding finding = ward.set(1, "/conf/refusal", "Could not open /etc/corosync/authkey")
                 .first(new UnusableConf(), Severity.WARNING);
-        assertThat(finding.headline()).contains("with the key of pvhp1");
+        assertThat(finding.headline()).contains("with the authkey of pvhp1");
         assertThat(finding.command()).isEqualTo(Ward.keyOf2To1(""));
     }
 }

@@ -13,7 +13,7 @@ class WrongKeyTest {
     @Test
     void theAskerMayBeTheOneThatIsWrong() {
         Finding finding = ward.out(1).set(1, "/conf/key_fingerprint", "ff").first(new WrongKey(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("pvhp1 (node 1) has another key than pvhp2");
+        assertThat(finding.headline()).contains("pvhp1 (node 1) has a different authkey than pvhp2");
         assertThat(finding.command()).isEqualTo(Ward.keyOf2To1(Ward.RESTART));
     }
 }

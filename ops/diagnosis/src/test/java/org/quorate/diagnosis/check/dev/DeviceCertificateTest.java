@@ -15,7 +15,7 @@ class DeviceCertificateTest {
     void tenDaysLeft() {
         Finding finding = ward.set(1, "/device", new QuorumDevice("witness", 5403, "", Ward.NOW + 10 * 86_400_000L))
                 .first(new DeviceCertificate(), Severity.WARNING);
-        assertThat(finding.headline()).contains("ends in 10 days");
+        assertThat(finding.headline()).contains("expires in 10 days");
         assertThat(finding.command()).isEqualTo("pvecm qdevice remove && pvecm qdevice setup witness");
     }
 }

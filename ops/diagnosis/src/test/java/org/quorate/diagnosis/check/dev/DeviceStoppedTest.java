@@ -13,7 +13,7 @@ class DeviceStoppedTest {
     @Test
     void configuredAndNotRegistered() {
         Finding finding = ward.confAll("quorum.device.model", "net").first(new DeviceStopped(), Severity.WARNING);
-        assertThat(finding.headline()).contains("quorum device of pvhp1 (node 1) does not run");
+        assertThat(finding.headline()).contains("corosync-qdevice is not running on pvhp1 (node 1)");
         assertThat(finding.command()).isEqualTo("systemctl restart corosync-qdevice");
     }
 }

@@ -15,7 +15,7 @@ class ServerAwayTest {
     void noConnection() {
         Finding finding = ward.all("/device", new QuorumDevice("witness", 5403, "Connection refused", 0))
                 .first(new ServerAway(), Severity.WARNING);
-        assertThat(finding.headline()).contains("server witness is away");
+        assertThat(finding.headline()).contains("server (qnetd) witness is unreachable");
         assertThat(finding.command()).isEqualTo("ssh root@witness systemctl start corosync-qnetd");
     }
 }

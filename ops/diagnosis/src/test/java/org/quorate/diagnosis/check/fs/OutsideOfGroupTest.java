@@ -16,7 +16,7 @@ class OutsideOfGroupTest {
         Finding finding = ward.set(1, "/ring/groups/pve_dcdb_v1", List.of(2, 3))
                 .set(1, "/units/0/state", "inactive")
                 .first(new OutsideOfGroup(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("takes no part");
+        assertThat(finding.headline()).contains("is not replicating");
         assertThat(finding.command())
                 .isEqualTo("kill 101 && tail --pid 101 -f /dev/null && systemctl restart pve-cluster");
         assertThat(finding.advice()).contains("replace the changes made there in local mode", "quorate fs conflicts");

@@ -21,7 +21,7 @@ class SilentFileSystemTest {
     @Test
     void aMountThatDoesNotAnswer() {
         Finding finding = ward.set(1, "/tree/state", "SILENT").first(new SilentFileSystem(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("is silent");
+        assertThat(finding.headline()).contains("is unresponsive");
         assertThat(finding.command()).isEqualTo("systemctl restart pve-cluster");
     }
 }

@@ -16,7 +16,7 @@ class ChangeUnderWayTest {
                 .set(1, "/tree/settings/values/totem.config_version", "4")
                 .set(1, "/conf/changed_ms", Ward.NOW - 1000)
                 .first(new ChangeUnderWay(), Severity.NOTE);
-        assertThat(finding.headline()).contains("being changed");
+        assertThat(finding.headline()).contains("change is in progress");
         assertThat(finding.command()).isEqualTo("quorate doctor");
     }
 }

@@ -13,7 +13,7 @@ class GhostTest {
     @Test
     void itsGuestsAreNotRemoved() {
         Finding finding = ward.set(1, "/tree/guests/old", 2).first(new Ghost(), Severity.WARNING);
-        assertThat(finding.headline()).contains("old is no member");
+        assertThat(finding.headline()).contains("old is not a cluster member");
         assertThat(finding.command()).isEqualTo("find /etc/pve/nodes/old -name '*.conf'");
     }
 }

@@ -13,7 +13,7 @@ class UnfinishedJoinTest {
     @Test
     void aJournalWithoutItsCommand() {
         Finding finding = ward.set(1, "/tree/has_join_journal", true).first(new UnfinishedJoin(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("stopped half way");
+        assertThat(finding.headline()).contains("was interrupted");
         assertThat(finding.command()).isEqualTo("systemctl restart quorate-api");
     }
 

@@ -15,7 +15,7 @@ class AddressMissingTest {
     void theInterfaceIsThatOfTheOthers() {
         Finding finding =
                 ward.down(1, 1).set(1, "/adapters/1/addresses", Map.of()).first(new AddressMissing(), Severity.WARNING);
-        assertThat(finding.headline()).contains("does not have its address on link 1");
+        assertThat(finding.headline()).contains("is missing its address for link 1");
         assertThat(finding.command()).isEqualTo("ip address add local 10.77.1.1/24 dev eth1");
     }
 }

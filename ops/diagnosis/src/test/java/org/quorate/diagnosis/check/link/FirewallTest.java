@@ -43,7 +43,7 @@ class FirewallTest {
         Finding finding = ward.down(1, 1)
                 .set(1, "/rules", List.of(new FilterRule("inet", "filter", "input", false, 0, "policy drop", 2, 1)))
                 .first(new Firewall(), Severity.WARNING);
-        assertThat(finding.headline()).contains("stops incoming packets of link 1");
+        assertThat(finding.headline()).contains("blocks incoming packets on link 1");
         assertThat(finding.command())
                 .isEqualTo("nft insert rule inet filter input ip saddr \"{10.77.1.2}\" udp dport \"{5406}\" accept");
     }

@@ -19,7 +19,7 @@ class FlappingTest {
         assertThat(ward.first(new Flapping(), Severity.WARNING).evidence())
                 .singleElement()
                 .asString()
-                .contains("failed 6 times since", "always at about");
+                .contains("went down 6 times since", "always at about");
     }
 
     @Test

@@ -13,7 +13,7 @@ class InterfaceDownTest {
     @Test
     void switchedOff() {
         Finding finding = ward.down(1, 1).set(1, "/adapters/1/up", false).first(new InterfaceDown(), Severity.WARNING);
-        assertThat(finding.headline()).contains("eth1 on pvhp1 (node 1) is switched off");
+        assertThat(finding.headline()).contains("eth1 on pvhp1 (node 1) is administratively down");
         assertThat(finding.command()).isEqualTo("ip link set dev eth1 up");
     }
 

@@ -13,6 +13,6 @@ class JitteryTest {
     @Test
     void aWideSpread() {
         Finding finding = ward.echoes(3, 0, "spread_us", 20_000).first(new Jittery(), Severity.WARNING);
-        assertThat(finding.headline()).contains("delay that jumps");
+        assertThat(finding.headline()).contains("has high jitter");
     }
 }

@@ -15,14 +15,14 @@ class NarrowPathTest {
         Finding finding = ward.echoes(1, 1, "passing_mtu", 1300)
                 .set(1, "/adapters/1/mtu", 9000)
                 .first(new NarrowPath(), Severity.WARNING);
-        assertThat(finding.headline()).contains("smaller packets than it claims");
+        assertThat(finding.headline()).contains("drops packets of the interface's MTU");
         assertThat(finding.command()).isEqualTo("ip link set dev eth1 mtu 1500");
     }
 
     @Test
     void aSwitchBetweenThem() {
         Finding finding = ward.echoes(1, 1, "passing_mtu", 1400).first(new NarrowPath(), Severity.WARNING);
-        assertThat(finding.headline()).contains("smaller packets");
+        assertThat(finding.headline()).contains("drops packets of the interface's MTU");
         assertThat(finding.command())
                 .isEqualTo(
                         "ip link set dev eth1 mtu 1400 && ssh root@10.77.0.2 'ip link set dev eth1 mtu 1400' && ssh root@10.77.0.3 'ip link set dev eth1 mtu 1400'");

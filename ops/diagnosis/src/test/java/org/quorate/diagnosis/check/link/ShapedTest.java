@@ -15,7 +15,7 @@ class ShapedTest {
         Finding finding = ward.echoes(1, 1, "median_us", 9000)
                 .set(1, "/adapters/1/shaper", "tbf")
                 .first(new Shaped(), Severity.WARNING);
-        assertThat(finding.headline()).contains("a queue on eth1");
+        assertThat(finding.headline()).contains("traffic shaping on eth1");
         assertThat(finding.command()).isEqualTo("tc qdisc del dev eth1 root");
     }
 }

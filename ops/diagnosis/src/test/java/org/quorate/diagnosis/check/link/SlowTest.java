@@ -13,7 +13,7 @@ class SlowTest {
     @Test
     void twentyMilliseconds() {
         Finding finding = ward.echoes(3, 0, "median_us", 20_000).first(new Slow(), Severity.WARNING);
-        assertThat(finding.headline()).contains("is slow");
+        assertThat(finding.headline()).contains("has high latency");
         assertThat(finding.command()).isEqualTo("quorate config advise");
     }
 }

@@ -17,14 +17,14 @@ class AbsentTest {
                 .echoes(3, 0, "answered", 0)
                 .echoes(3, 1, "answered", 0)
                 .first(new Absent(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("pvhp3 (node 3) is off or cut off");
+        assertThat(finding.headline()).contains("pvhp3 (node 3) is powered off or unreachable");
         assertThat(finding.command()).isEmpty();
     }
 
     @Test
     void itsMachineDoes() {
         Finding finding = ward.out(3).silent(3).first(new Absent(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("is not in the ring");
+        assertThat(finding.headline()).contains("is not in the cluster membership");
         assertThat(finding.command())
                 .isEqualTo("ssh root@10.77.0.3 'quorate doctor --local || systemctl status corosync'");
     }

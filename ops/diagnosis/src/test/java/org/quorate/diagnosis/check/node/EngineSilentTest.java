@@ -14,7 +14,7 @@ class EngineSilentTest {
     @Test
     void oneThatTheOthersHaveGivenUp() {
         Finding finding = ward.out(1).late(1).first(new EngineSilent(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("does not answer");
+        assertThat(finding.headline()).contains("is running but unresponsive");
         assertThat(finding.command()).isEqualTo("systemctl restart corosync");
     }
 

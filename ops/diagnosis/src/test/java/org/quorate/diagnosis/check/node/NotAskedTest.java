@@ -14,7 +14,7 @@ class NotAskedTest {
     void itCountsOnlyIfAllHaveToAnswer() {
         ward.silent(2);
         assertThat(ward.report().findings()).isEmpty();
-        assertThat(ward.report().unknown()).containsExactly("how pvhp2 (node 2) sees itself: no route");
+        assertThat(ward.report().unknown()).containsExactly("the state of pvhp2 (node 2): no route");
         assertThat(Doctor.examine(ward.facts(), true).findings())
                 .extracting(Finding::code)
                 .containsExactly("QR-NODE-010");

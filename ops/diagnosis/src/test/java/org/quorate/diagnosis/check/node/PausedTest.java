@@ -14,7 +14,7 @@ class PausedTest {
     void aStoppedProcessGetsItsSignal() {
         Finding finding =
                 ward.out(2).late(2).set(2, "/programs/0/stopped", true).first(new Paused(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("engine of pvhp2 (node 2) is paused");
+        assertThat(finding.headline()).contains("corosync on pvhp2 (node 2) is paused");
         assertThat(finding.command()).isEqualTo("ssh root@10.77.0.2 'kill -CONT 200'");
     }
 }

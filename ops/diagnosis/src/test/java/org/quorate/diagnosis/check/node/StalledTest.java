@@ -16,6 +16,6 @@ class StalledTest {
     void aStallOfTheLastHour() {
         Finding finding = ward.set(1, "/ring/stalls", List.of(new Ring.Stall(Ward.NOW - 60_000, 9000)))
                 .first(new Stalled(), Severity.WARNING);
-        assertThat(finding.headline()).contains("stood still once");
+        assertThat(finding.headline()).contains("has stalled once");
     }
 }

@@ -13,7 +13,7 @@ class StarvedTest {
     @Test
     void aQuotaIsTakenAway() {
         Finding finding = ward.set(1, "/units/1/cpu_quota", "50ms").first(new Starved(), Severity.WARNING);
-        assertThat(finding.headline()).contains("starved");
+        assertThat(finding.headline()).contains("gets too little CPU time");
         assertThat(finding.command()).isEqualTo("systemctl set-property corosync CPUQuota=");
     }
 }

@@ -11,12 +11,12 @@ class EvenVotesTest {
     @Test
     void fourAreAWarning() {
         Finding finding = new Ward(4).first(new EvenVotes(), Severity.WARNING);
-        assertThat(finding.headline()).contains("a cut in the middle");
+        assertThat(finding.headline()).contains("an even split of the cluster");
     }
 
     @Test
     void eightAreANote() {
         Finding finding = new Ward(8).first(new EvenVotes(), Severity.NOTE);
-        assertThat(finding.headline()).contains("a cut in the middle");
+        assertThat(finding.headline()).contains("an even split of the cluster");
     }
 }

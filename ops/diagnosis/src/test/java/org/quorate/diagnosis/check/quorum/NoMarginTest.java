@@ -11,7 +11,7 @@ class NoMarginTest {
     @Test
     void twoNodes() {
         Finding finding = new Ward(2).first(new NoMargin(), Severity.WARNING);
-        assertThat(finding.headline()).contains("one more node lost means no quorum");
+        assertThat(finding.headline()).contains("loses quorum if one more node fails");
         assertThat(finding.command()).isEqualTo("pvecm help qdevice setup");
     }
 }

@@ -14,6 +14,6 @@ class TwoNodeTrapTest {
                 .confAll("quorum.two_node", "1")
                 .all("/ring/votes/quorum", 1)
                 .first(new TwoNodeTrap(), Severity.WARNING);
-        assertThat(finding.headline()).contains("both nodes keep their quorum");
+        assertThat(finding.headline()).contains("both nodes keep quorum");
     }
 }

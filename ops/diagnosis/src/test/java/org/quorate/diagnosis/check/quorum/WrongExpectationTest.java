@@ -13,7 +13,7 @@ class WrongExpectationTest {
     @Test
     void tooMany() {
         Finding finding = ward.all("/ring/votes/expected", 5).first(new WrongExpectation(), Severity.WARNING);
-        assertThat(finding.headline()).contains("5 votes expected, while the listed nodes have 3");
+        assertThat(finding.headline()).contains("expects 5 votes, but the listed nodes have 3");
         assertThat(finding.command()).isEqualTo("quorate quorumtool -e 3");
     }
 }

@@ -14,7 +14,7 @@ class CrashLoopTest {
     void anEngineThatIsAlwaysYoungIsNoTransition() {
         List.of(23_000, 13_000, 3000).forEach(ago -> ward.log(3, ago, "Corosync Cluster Engine 3.1.7 starting up"));
         assertThat(ward.first(new CrashLoop(), Severity.FAILURE).headline())
-                .contains("pvhp3 (node 3) ends again and again");
+                .contains("pvhp3 (node 3) is in a crash loop");
     }
 
     @Test

@@ -16,7 +16,7 @@ class EngineStoppedTest {
                 .set(1, "/units/0/state", "failed")
                 .set(1, "/units/1/masked", true)
                 .first(new EngineStopped(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("engine of pvhp1 (node 1) does not run");
+        assertThat(finding.headline()).contains("corosync is not running on pvhp1 (node 1)");
         assertThat(finding.command())
                 .isEqualTo(
                         "systemctl unmask corosync && systemctl reset-failed pve-cluster && systemctl start pve-cluster && systemctl start corosync");

@@ -15,7 +15,7 @@ class FileSystemStoppedTest {
         Finding finding = ward.set(1, "/tree/state", "STALE")
                 .set(1, "/units/0/state", "inactive")
                 .first(new FileSystemStopped(), Severity.FAILURE);
-        assertThat(finding.headline()).contains("file system of pvhp1 (node 1) does not run");
+        assertThat(finding.headline()).contains("pmxcfs is not running on pvhp1 (node 1)");
         assertThat(finding.command()).isEqualTo("systemctl start pve-cluster");
     }
 }

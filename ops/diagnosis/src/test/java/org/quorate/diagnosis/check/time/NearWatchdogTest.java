@@ -11,6 +11,6 @@ class NearWatchdogTest {
     @Test
     void thirtyNodesAtTheDefault() {
         Finding finding = new Ward(31).first(new NearWatchdog(), Severity.WARNING);
-        assertThat(finding.headline()).contains("a new ring takes 48 s");
+        assertThat(finding.headline()).contains("a failover takes 48 s");
     }
 }
