@@ -11,7 +11,7 @@ module org.quorate.agent {
 
     exports org.quorate.agent;
 
-    // the records of a view become JSON
+    // Jackson serializes the dashboard's records by reflection.
     opens org.quorate.agent.dashboard to
             com.fasterxml.jackson.databind;
 }

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; see /usr/share/doc/quorate/reference/metrics.md. For the cause and the remedy run 'quorate doctor' on the node.
+# Alert rules for Prometheus; see /usr/share/doc/quorate/reference/metrics.md. To find the cause and a fix, run 'quorate doctor' on the node.
 groups:
   - name: quorate
     rules:
@@ -14,7 +14,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No cluster engine answers on {{ $labels.instance }}"
+          summary: "corosync does not answer on {{ $labels.instance }}"
 
       - alert: QuorateNoQuorum
         expr: quorate_has_quorum == 0
@@ -30,35 +30,35 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "One more vote lost, and {{ $labels.instance }} has no quorum"
+          summary: "{{ $labels.instance }} loses quorum if one more vote is lost"
 
       - alert: QuoratePeerMissing
         expr: quorate_peer_member == 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.peer }} is not in the ring of {{ $labels.instance }}"
+          summary: "{{ $labels.peer }} is missing from the membership of {{ $labels.instance }}"
 
       - alert: QuorateMembershipUnstable
         expr: increase(quorate_rings_formed_total[15m]) > 6
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The ring of {{ $labels.instance }} is formed again and again"
+          summary: "The membership of {{ $labels.instance }} keeps changing"
 
       - alert: QuorateDeviceNotVoting
         expr: quorate_device_voting == 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The quorum device does not vote for {{ $labels.instance }}"
+          summary: "The QDevice does not vote for {{ $labels.instance }}"
 
       - alert: QuorateDeviceCertificateEnds
         expr: quorate_device_certificate_expiry_timestamp_seconds - time() < 30 * 86400
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of {{ $labels.instance }} for the quorum device ends within 30 days"
+          summary: "The QDevice certificate of {{ $labels.instance }} expires within 30 days"
 
       - alert: QuorateLinkDown
         expr: quorate_link_up == 0 and on (job, instance, peer_id) quorate_peer_member == 1
@@ -71,7 +71,7 @@ groups:
         expr: increase(quorate_link_downs_total[30m]) > 3
         labels: {severity: warning}
         annotations:
-          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} fails again and again"
+          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} is flapping"
 
       - alert: QuorateLinkLossy
         expr: |
@@ -88,13 +88,13 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} takes {{ $value | humanizeDuration }}"
+          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.peer }} has a round-trip time of {{ $value | humanizeDuration }}"
 
       - alert: QuorateTokenLate
         expr: increase(quorate_token_warnings_total[15m]) > 2
         labels: {severity: warning}
         annotations:
-          summary: "The token comes late to {{ $labels.instance }}"
+          summary: "The token arrives late at {{ $labels.instance }}"
 
       - alert: QuorateRetransmitting
         expr: |
@@ -104,41 +104,41 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} must send packets again"
+          summary: "{{ $labels.instance }} is retransmitting packets"
 
       - alert: QuoratePacketsRejected
         expr: rate(quorate_packets_rejected_total{reason!="refused"}[5m]) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} drops packets: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} is rejecting packets: {{ $labels.reason }}"
 
       - alert: QuorateEngineStalled
         expr: increase(quorate_engine_stalls_total[15m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "The engine on {{ $labels.instance }} was not scheduled"
+          summary: "corosync on {{ $labels.instance }} stalled because it was not scheduled"
 
       - alert: QuorateSwapped
         expr: quorate_process_swapped_bytes{process="corosync"} > 16 * 1024 * 1024
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The engine on {{ $labels.instance }} is partly in swap"
+          summary: "corosync on {{ $labels.instance }} is partly swapped out"
 
       - alert: QuorateConfigRefused
         expr: quorate_config_valid == 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "No engine would start with the corosync.conf of {{ $labels.instance }}"
+          summary: "corosync would not start with the corosync.conf of {{ $labels.instance }}"
 
       - alert: QuorateConfigDiffers
         expr: max without (place) (quorate_config_version) != min without (place) (quorate_config_version)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Engine, disk and tree of {{ $labels.instance }} have different versions of corosync.conf"
+          summary: "config_version on {{ $labels.instance }} differs between the running corosync, the file on disk and /etc/pve"
 
       - alert: QuorateFilesystemNotWritable
         expr: quorate_filesystem_state{state!="writable"} == 1 and on (job, instance) quorate_has_quorum == 1
@@ -152,18 +152,18 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A member of the ring of {{ $labels.instance }} is not in {{ $labels.group }}"
+          summary: "{{ $labels.instance }} sees a cluster member that is missing from the process group {{ $labels.group }}"
 
       - alert: QuorateDiskFull
         expr: quorate_disk_free_bytes < 256 * 1024 * 1024
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "The disk under {{ $labels.directory }} on {{ $labels.instance }} is nearly full"
+          summary: "The disk that holds {{ $labels.directory }} on {{ $labels.instance }} is nearly full"
 
       - alert: QuorateDiskReadOnly
         expr: quorate_disk_read_only == 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The disk under {{ $labels.directory }} on {{ $labels.instance }} is read-only"
+          summary: "The disk that holds {{ $labels.directory }} on {{ $labels.instance }} is read-only"

@@ -15,7 +15,7 @@ import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.linux.LinuxNetwork;
 
-/** Who makes a request, and whether he may look at the cluster. */
+/** Authenticates a request, and decides whether its sender may view the cluster. */
 final class Access {
     private static final Pattern COOKIE = Pattern.compile("(?:^|;)\\s?" + ApiClient.COOKIE + "=\"?([^;\"]*)");
 
@@ -23,14 +23,18 @@ final class Access {
     private final NodeAddresses nodes;
     private final Path loginDemand;
 
-    /** @param loginDemand while this file is there, looking needs a login */
+    /**
+     * Creates an authenticator.
+     *
+     * @param loginDemand a file whose existence makes viewing require a login
+     */
     Access(TicketKey key, NodeAddresses nodes, Path loginDemand) {
         this.key = key;
         this.nodes = nodes;
         this.loginDemand = loginDemand;
     }
 
-    /** As proven by the ticket and, for a change, the CSRF token. */
+    /** Returns the user, as proven by the ticket and, for a request that changes something, the CSRF token. */
     String user(HttpExchange exchange) throws Refusal {
         Matcher cookie = COOKIE.matcher(Parameters.header(exchange, "Cookie"));
         if (!cookie.find()) {
@@ -49,7 +53,7 @@ final class Access {
 
     boolean mayLook(HttpExchange exchange) {
         try {
-            // not "exists": where that cannot be told, the login is demanded
+            // This is not !exists: if it cannot be determined whether the file exists, a login is required.
             return Files.notExists(loginDemand, LinkOption.NOFOLLOW_LINKS)
                     || user(exchange).equals(Tickets.ROOT);
         } catch (Refusal unproven) {
@@ -57,7 +61,10 @@ final class Access {
         }
     }
 
-    /** Nodes ask each other without a login, for they may have no key in common when it matters. */
+    /**
+     * Returns whether the sender may query this node's facts. Nodes query each other without a login, because a broken
+     * cluster may have no key in common.
+     */
     boolean mayHaveFacts(HttpExchange exchange) {
         InetAddress from = exchange.getRemoteAddress().getAddress();
         return from.isLoopbackAddress()

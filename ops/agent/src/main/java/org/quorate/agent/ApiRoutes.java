@@ -118,7 +118,9 @@ final class ApiRoutes {
 
     private JsonNode facts(HttpExchange exchange) throws Refusal {
         if (!access.mayHaveFacts(exchange)) {
-            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "No ticket, and " + from(exchange) + " is no node's address");
+            throw new Refusal(
+                    Refusal.Kind.NOT_LOGGED_IN,
+                    "No ticket, and " + from(exchange) + " is not the address of a cluster node");
         }
         return facts.get();
     }
@@ -128,7 +130,7 @@ final class ApiRoutes {
         String user = access.user(exchange);
         key.requireAnsweringTree();
         if (!user.equals(ClusterApi.NOBODY)) {
-            // a login outlasts the mount, and the bare directory would pass for a tree with nothing in it
+            // A login outlives the mount, and the bare mount point would look like an empty /etc/pve.
             machine.etcPve().requireMount();
         }
         return user;
@@ -138,7 +140,7 @@ final class ApiRoutes {
     private String actor(HttpExchange exchange, boolean needsEtcPve) throws IOException {
         String user = access.user(exchange);
         if (!user.equals(Tickets.ROOT)) {
-            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "an act needs the login of " + Tickets.ROOT);
+            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "this action requires a login as " + Tickets.ROOT);
         }
         if (needsEtcPve) {
             key.requireAnsweringTree();

@@ -24,7 +24,10 @@ import org.quorate.management.linux.LinuxMachine;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.Accounts;
 
-/** The process of {@code quorate-api.service}: port 8006, and the node's {@link Upkeep}. Its standard output is the journal. */
+/**
+ * The process of {@code quorate-api.service}. It serves port 8006 and runs the node's {@link Upkeep}. Its standard
+ * output goes to the systemd journal.
+ */
 public final class ApiService {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Path LOGIN_DEMAND = Path.of("/etc/quorate/dashboard-needs-login");
@@ -34,9 +37,9 @@ public final class ApiService {
     public static void main(String[] arguments) throws IOException, GeneralSecurityException {
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         if (arguments.length > 0) {
-            System.out.println(
-                    "Usage: quorate api\nThe process of quorate-api.service: answers joins, and serves the dashboard and metrics, on port "
-                            + ApiClient.PORT + ". It has no options.");
+            System.out.println("Usage: quorate api\nThe process of quorate-api.service:"
+                    + " handles joins, and serves the dashboard and metrics, on port " + ApiClient.PORT
+                    + ". It has no options.");
             System.exit(List.of("-h", "--help").contains(arguments[0]) ? 0 : 64);
         }
         if (Accounts.effectiveUser() != 0) {
@@ -55,13 +58,13 @@ public final class ApiService {
             }
         };
         if (LinuxMachine.INSTANCE.hasPveproxy()) {
-            log.tell("port " + ApiClient.PORT + " is left to pveproxy");
+            log.tell("not listening on port " + ApiClient.PORT + ", which is left to pveproxy");
         }
         Listeners listeners = listeners(log);
         Upkeep upkeep = new Upkeep(LinuxMachine.INSTANCE, log);
-        // not later: ending a join starts and stops units, which must not wait for this one
+        // Report readiness now: finishing a join starts and stops other units, which must not wait for this one.
         SystemdNotify.fromEnvironment().ready();
-        // beside the listeners, for it hangs when /etc/pve does
+        // This runs in its own thread, because it hangs when /etc/pve hangs, and the listeners must keep working.
         Thread chores = Thread.ofPlatform().daemon().name("upkeep").start(() -> keepUp(upkeep, log));
         while (chores.isAlive()) {
             listeners.update();
@@ -90,7 +93,7 @@ public final class ApiService {
                 LinuxMachine.INSTANCE.time().pause(PAUSE);
             }
         } catch (InterruptedIOException e) {
-            log.warn("the upkeep was interrupted; the service ends");
+            log.warn("the background maintenance was interrupted; the service exits");
         }
     }
 }

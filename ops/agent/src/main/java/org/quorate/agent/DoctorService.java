@@ -12,9 +12,9 @@ import org.quorate.management.Operator;
 import org.quorate.management.linux.LinuxMachine;
 import org.quorate.posix.process.Scheduling;
 
-/** What the service does for {@code quorate doctor} of its own machine. */
+/** Collects facts on behalf of {@code quorate doctor} on this machine. */
 final class DoctorService {
-    /** The services that were started with this one come first. */
+    /** The delay before the warm-up, so that services that started at the same time get the CPU first. */
     private static final Duration BEFORE_REHEARSAL = Duration.ofSeconds(20);
 
     private static final int NICEST = 19;
@@ -26,23 +26,23 @@ final class DoctorService {
             var _ = new SurveyServer(asksOthers -> new MachineSurvey(gatherer, asksOthers), log::warn)
                     .listen(SurveyServer.SOCKET, isForAllUsers);
         } catch (IOException e) {
-            log.warn("'quorate doctor' has to look for itself, for " + SurveyServer.SOCKET + " cannot be made: "
-                    + e.getMessage());
+            log.warn("'quorate doctor' will be slower and see less without root, because " + SurveyServer.SOCKET
+                    + " cannot be created: " + e.getMessage());
         }
         Thread.ofPlatform().daemon().name("rehearsal").start(() -> rehearse(log));
     }
 
-    /** The first question is the one that counts, and would find all code cold. */
+    /** Warms up the code that collects facts. The first query matters most, and would otherwise run cold. */
     private static void rehearse(Operator log) {
         try {
             do {
                 LinuxMachine.INSTANCE.time().pause(BEFORE_REHEARSAL);
             } while (!Files.exists(StandardPaths.COROSYNC_CONF));
-            // of this thread, and those that it starts
+            // The nice value applies to this thread and to the threads that it starts.
             Scheduling.nice(NICEST);
             MachineSurvey.rehearse(new Gatherer(Site.machine()).gather(BEFORE_REHEARSAL));
         } catch (IOException e) {
-            log.warn("the doctor's first answer will be slow: " + e.getMessage());
+            log.warn("the warm-up failed, so the first 'quorate doctor' will be slow: " + e.getMessage());
         }
     }
 }

@@ -5,7 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import org.quorate.host.ApiClient;
 
-/** A certificate with its key. */
+/** A certificate chain and its private key. */
 record Identity(List<X509Certificate> chain, PrivateKey key) {
     String fingerprint() {
         return ApiClient.fingerprint(chain.getFirst());

@@ -26,7 +26,10 @@ import org.quorate.management.keys.Certificates;
 import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.linux.LinuxNetwork;
 
-/** Port 8006 on the loopback address, on that of the node's name and on those of its links, and nowhere else. Nothing here waits for /etc/pve. */
+/**
+ * Listens on port 8006 of the loopback address, the address of the node's name, and the addresses of its links, and
+ * nowhere else. Nothing in this class waits for /etc/pve.
+ */
 final class Listeners {
     private static final Path SELF_SIGNED = Path.of("/var/lib/quorate/self-signed.pem");
 
@@ -50,7 +53,7 @@ final class Listeners {
         tls.init(new KeyManager[] {identity}, new TrustManager[0], null);
     }
 
-    /** Follows the addresses as they come and go. A failure is told once. */
+    /** Opens and closes listeners as addresses appear and disappear. A repeated failure is logged only once. */
     void update() {
         try {
             follow();
@@ -60,7 +63,7 @@ final class Listeners {
                     ? String.valueOf(e.getMessage())
                     : Refusal.of(e).text();
             if (!text.equals(complaint)) {
-                log.warn("listening has failed, and is tried again: " + text);
+                log.warn("cannot listen, will retry: " + text);
             }
             complaint = text;
         }
@@ -71,7 +74,7 @@ final class Listeners {
         if (!LinuxMachine.INSTANCE.hasPveproxy()) {
             String name = LinuxMachine.INSTANCE.name();
             identity.prepare(SELF_SIGNED, name);
-            // each as soon as it is known, for a name service may take long over the next
+            // Listen on each address as soon as it is known, because resolving the next one may take long.
             want(IpAddress.of("127.0.0.1"), wanted);
             nodes.update();
             List<IpAddress> own = LinuxMachine.INSTANCE.interfaces().stream()
@@ -107,8 +110,7 @@ final class Listeners {
         } catch (IOException e) {
             server.stop(0);
             if (refused.add(address)) {
-                log.warn("not listening on " + address + " port " + ApiClient.PORT + " until that is possible: "
-                        + e.getMessage());
+                log.warn("not listening on " + address + " port " + ApiClient.PORT + ", will retry: " + e.getMessage());
             }
             return;
         }

@@ -18,10 +18,16 @@ import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.posix.process.Pam;
 
-/** {@code /access/ticket}. An address has one try at a time and a wrong one takes 3 s, so it can guess 20 passwords a minute. */
+/**
+ * Handles {@code /access/ticket}. Each address may make one attempt at a time, and a failed attempt takes 3 s, which
+ * limits guessing to 20 passwords a minute.
+ */
 final class Logins {
     private static final Duration PENALTY = Duration.ofSeconds(3);
-    /** Of all addresses; fewer than there are threads, so that guessing does not keep out who has a ticket. */
+    /**
+     * The maximum number of concurrent attempts from all addresses. It is below the number of threads, so that password
+     * guessing cannot lock out users who have a ticket.
+     */
     private static final int MOST_AT_ONCE = 8;
 
     private final Set<String> trying = new HashSet<>();
@@ -42,7 +48,7 @@ final class Logins {
             long start = System.nanoTime();
             String objection = objection(user, parameters.getOrDefault("password", ""), from, tickets);
             if (objection != null) {
-                // fail2ban reads this line, so the name must not be able to bring an address of its own
+                // fail2ban parses this line, so the user name must not be able to inject an address.
                 log.warn("authentication failure; rhost=" + from + " user="
                         + user.substring(0, Math.min(user.length(), 80)).replaceAll("[^\\w@.-]", "?") + " msg="
                         + objection);
@@ -62,7 +68,7 @@ final class Logins {
 
     private @Nullable String objection(String user, String password, String from, Tickets tickets) throws IOException {
         if (user.equals(Tickets.ROOT)) {
-            // a ticket in the place of the password renews a login
+            // A valid ticket in place of the password renews the login.
             return tickets.user(password).equals(Optional.of(user))
                     ? null
                     : Pam.objection("quorate", "root", password, from);

@@ -18,15 +18,16 @@ import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.linux.LinuxMachine;
 
 /**
- * The addresses of all nodes in corosync.conf. They are picked from its lines, and none is forgotten while the file cannot be parsed: a broken file
- * must not hide the node that would tell of it. One thread calls {@link #update}.
+ * Tracks the addresses of all nodes in corosync.conf. They are extracted line by line, and none is dropped while the
+ * file cannot be parsed, because a broken file must not make the node that could report it unreachable. Only one thread
+ * may call {@link #update}.
  */
 final class NodeAddresses {
     private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*ring[0-7]_addr\\s*:\\s*(\\S+)");
     private static final Duration RESOLVE_EVERY = Duration.ofMinutes(1);
 
     private final Path file;
-    /** By the file's word. A name keeps what it stood for, as a running engine does. */
+    /** The addresses of each host in the file. A name keeps its earlier addresses, as it does in a running corosync. */
     private final Map<String, Set<IpAddress>> known = new HashMap<>();
 
     private String lastText = "";
@@ -37,7 +38,7 @@ final class NodeAddresses {
         this.file = file;
     }
 
-    /** As of the last update; for any thread. */
+    /** Returns the addresses as of the last update. Any thread may call this. */
     Set<IpAddress> all() {
         return all;
     }

@@ -23,16 +23,17 @@ import org.quorate.management.x509.Pem;
 import org.quorate.management.x509.PrivateKeys;
 
 /**
- * The certificate that this node shows. It is looked up for each connection, as a join or {@code updatecerts} replaces it and others then expect the
- * new one at once. While the tree is away or hangs the last one stays; before there was one, the node shows one that it has signed itself.
+ * Provides the TLS certificate that this node presents. It is looked up for each connection, because a join or
+ * {@code updatecerts} replaces it, and other nodes then expect the new one immediately. While /etc/pve is unmounted or
+ * hangs, the last certificate stays in use. Until there has been one, the node presents a self-signed certificate.
  */
 final class NodeIdentity extends X509ExtendedKeyManager {
-    /** For a look at the tree. Short, for those who ask for facts have little time. */
+    /** The timeout for reading /etc/pve. It is short, because nodes that query facts have little time. */
     private static final Duration GLANCE = Duration.ofMillis(400);
-    /** For the key of a new certificate, when the tree has just answered. */
+    /** The timeout for loading the key of a new certificate, after /etc/pve has just responded. */
     private static final Duration LOADING = Duration.ofSeconds(8);
 
-    /** Tells the certificate's file in the tree, and may hang like it. */
+    /** Locates the certificate file in /etc/pve. It hangs if /etc/pve hangs. */
     @FunctionalInterface
     interface Served {
         Path file() throws IOException;
@@ -41,7 +42,10 @@ final class NodeIdentity extends X509ExtendedKeyManager {
     private final Served served;
     private final Operator log;
     private final TreeReading reading = new TreeReading(this::load);
-    /** By alias, with the former one: a handshake that has chosen it asks for its parts later. */
+    /**
+     * The current and the previous certificate, by alias. A handshake that has chosen the previous one may still ask
+     * for its chain and key.
+     */
     private final Map<String, Identity> recent = new ConcurrentHashMap<>();
 
     private volatile @Nullable Identity shown;
@@ -53,7 +57,7 @@ final class NodeIdentity extends X509ExtendedKeyManager {
         this.log = log;
     }
 
-    /** Sees to it that there is one to show. */
+    /** Ensures that there is a certificate to present. */
     void prepare(Path selfSigned, String node) throws IOException, GeneralSecurityException {
         refresh();
         if (shown == null) {
@@ -106,13 +110,14 @@ final class NodeIdentity extends X509ExtendedKeyManager {
         recent.values().removeIf(each -> !each.equals(former));
         recent.put(next.fingerprint(), next);
         shown = next;
-        log.tell("showing " + file + ", fingerprint " + next.fingerprint());
+        log.tell("using the certificate " + file + ", fingerprint " + next.fingerprint());
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        // for each type that a handshake tries: the new certificate may have another than the one before
+        // Refresh for every key type that a handshake tries, because the new certificate may have a different type than
+        // the old one.
         refresh();
         Identity now = shown;
         return now != null && now.key().getAlgorithm().equals(keyType) ? now.fingerprint() : null;
@@ -128,7 +133,7 @@ final class NodeIdentity extends X509ExtendedKeyManager {
         return Objects.requireNonNull(recent.get(alias)).key();
     }
 
-    // The server works with engines, and is nobody's client.
+    // The methods below are unused, because the server uses SSLEngine and never acts as a client.
 
     @Override
     public String[] getServerAliases(String keyType, Principal[] issuers) {

@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.quorate.agent.http.Responses;
 import org.quorate.agent.http.Route;
 
-/** Serves the description of this service's requests. */
+/** Serves the OpenAPI description of this service. */
 final class OpenApiHandler {
     static final String PATH = "/openapi.json";
 

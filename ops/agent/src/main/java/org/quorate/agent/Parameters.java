@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.quorate.management.Refusal;
 import org.quorate.management.peer.ApiJson;
 
-/** What a request says, in its query, a form or JSON. */
+/** Parses the parameters of a request from its query string and its form or JSON body. */
 final class Parameters {
     private static final int MAX_BODY_BYTES = 256 << 10;
 
@@ -21,7 +21,7 @@ final class Parameters {
     static Map<String, String> of(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
         if (body.length > MAX_BODY_BYTES) {
-            throw new Refusal(Refusal.Kind.PARAMETER, "a request has at most " + MAX_BODY_BYTES + " bytes");
+            throw new Refusal(Refusal.Kind.PARAMETER, "the request body is larger than " + MAX_BODY_BYTES + " bytes");
         }
         Map<String, String> parameters =
                 form(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""));
@@ -30,9 +30,9 @@ final class Parameters {
         } else if (ApiJson.parse(body) instanceof ObjectNode object) {
             parameters.putAll(ApiJson.texts(object));
         } else {
-            throw new Refusal(Refusal.Kind.PARAMETER, "the request is no JSON object");
+            throw new Refusal(Refusal.Kind.PARAMETER, "the request body is not a JSON object");
         }
-        // what browsers add to get past their caches
+        // Browsers add this parameter to bypass their caches.
         parameters.remove("_dc");
         return parameters;
     }

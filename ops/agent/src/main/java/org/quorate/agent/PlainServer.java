@@ -15,16 +15,18 @@ import org.quorate.agent.http.Responses;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.Survey;
 
-/** The dashboard and the metrics by plain HTTP: no logins, no acts. */
+/** Serves the dashboard and the metrics over plain HTTP, without logins or actions. */
 public final class PlainServer implements AutoCloseable {
-    /** With any port, for a tunnel may have another. */
+    /**
+     * Matches a Host header that names this machine. Any port is accepted, because a tunnel may use a different one.
+     */
     private static final Pattern THIS_MACHINE =
             Pattern.compile("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[[0:]+1])(:\\d{1,5})?");
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    /** Listens at once. */
+    /** Creates the server and starts listening. */
     public PlainServer(InetSocketAddress address, Survey survey, Supplier<NodeFacts> own) throws IOException {
         ServerLimits.apply();
         server = HttpServer.create(address, 0);
@@ -44,7 +46,10 @@ public final class PlainServer implements AutoCloseable {
         server.start();
     }
 
-    /** Any web site can let a name of its own stand for 127.0.0.1, and would then read the cluster through its visitor's browser. */
+    /**
+     * Refuses a request for another host name, to prevent DNS rebinding: any web site can point its own name at
+     * 127.0.0.1, and could then read the cluster through a visitor's browser.
+     */
     private static void refuseStranger(HttpExchange exchange) throws IOException {
         try (exchange) {
             Responses.line(
@@ -54,7 +59,7 @@ public final class PlainServer implements AutoCloseable {
         }
     }
 
-    /** With the port that it has got. */
+    /** Returns the listening address, with the port that was actually assigned. */
     public InetSocketAddress address() {
         return server.getAddress();
     }

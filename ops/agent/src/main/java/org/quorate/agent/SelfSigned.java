@@ -21,11 +21,14 @@ import org.quorate.management.x509.KeySource;
 import org.quorate.management.x509.Pem;
 import org.quorate.management.x509.PrivateKeys;
 
-/** The certificate of a node that has none from a cluster. It is kept in one file with its key, so that a browser needs to be told only once. */
+/**
+ * The certificate of a node that has none from a cluster. It is stored with its key in one file, so that a browser
+ * exception has to be added only once.
+ */
 final class SelfSigned {
     private SelfSigned() {}
 
-    /** Makes a new one if the file is missing, damaged or expired. */
+    /** Loads the certificate, or creates a new one if the file is missing, damaged or expired. */
     static Identity of(Path file, String node, Operator log) throws GeneralSecurityException {
         try {
             return parse(LinuxMachine.INSTANCE.files().text(file));
@@ -55,13 +58,16 @@ final class SelfSigned {
         return new String(Pem.of(key.getPrivate()), US_ASCII) + new String(Pem.of(certificate), US_ASCII);
     }
 
-    /** A full disk is among the things that the service must be there to tell. */
+    /**
+     * Stores the certificate. A failure is only logged, because the service must keep running to report problems such
+     * as a full disk.
+     */
     private static void keep(Path file, String text, Operator log) {
         try {
             Files.createDirectories(file.getParent());
             LinuxMachine.INSTANCE.files().replace(file, text, "rw-------");
         } catch (IOException e) {
-            log.warn("the next start will show another certificate, for " + file + " cannot be written: "
+            log.warn("the certificate will change at the next start, because " + file + " cannot be written: "
                     + Refusal.of(e).text());
         }
     }

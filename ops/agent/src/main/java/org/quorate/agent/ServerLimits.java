@@ -3,9 +3,11 @@ package org.quorate.agent;
 import org.quorate.agent.dashboard.Dashboard;
 import org.quorate.management.spi.Peer;
 
-/** The JDK's server takes its limits from properties of the process, when the first one is made. */
+/**
+ * Sets the limits of the JDK's HTTP server, which reads them from system properties when the first server is created.
+ */
 final class ServerLimits {
-    /** Of each address; each may have a thread. */
+    /** The maximum number of connections per listening address. Each connection may have a thread. */
     private static final int MAX_CONNECTIONS = 128;
 
     private static final int REQUEST_SECONDS = 20;
@@ -14,7 +16,7 @@ final class ServerLimits {
     private ServerLimits() {}
 
     static void apply() {
-        // also ends the stream of a viewer who has stopped reading
+        // This limit also ends the stream of a viewer that has stopped reading.
         long answerSeconds = 2 * Math.max(Peer.CHANGE_SECONDS, Dashboard.STREAM.toSeconds());
         System.setProperty("jdk.httpserver.maxConnections", Integer.toString(MAX_CONNECTIONS));
         System.setProperty("sun.net.httpserver.maxReqTime", Integer.toString(REQUEST_SECONDS));

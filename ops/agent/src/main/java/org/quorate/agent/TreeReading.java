@@ -5,7 +5,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A read of /etc/pve, which may never return. It has a thread of its own, one at most, and callers wait for it only so long. */
+/**
+ * Runs a read of /etc/pve, which may never return, in at most one background thread. Callers wait for it with a
+ * timeout.
+ */
 final class TreeReading {
     private record Attempt(long startNanos, CountDownLatch done) {}
 
@@ -17,10 +20,11 @@ final class TreeReading {
     }
 
     /**
-     * Reads again, or joins the read that is under way.
+     * Starts a new read, or joins the one in progress.
      *
-     * @param patience counts from the start of that read, so nobody waits for one that is known to hang
-     * @return whether it has ended
+     * @param patience the timeout, counted from the start of that read, so that nobody waits for a read that is known
+     *     to hang
+     * @return whether the read has finished
      */
     boolean await(Duration patience) {
         Attempt attempt = begin();

@@ -19,7 +19,7 @@ import org.quorate.management.keys.Certificates;
 import org.quorate.management.keys.Tickets;
 import org.quorate.management.linux.LinuxMachine;
 
-/** What the service needs in order to answer, on a node whose files are broken. */
+/** Tests that the service can still answer on a node whose files are broken. */
 class BrokenNodeTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final Path directory;

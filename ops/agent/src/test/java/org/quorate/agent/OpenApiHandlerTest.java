@@ -62,7 +62,7 @@ class OpenApiHandlerTest {
         }
     }
 
-    /** Those below the API's prefix, named as {@link ClusterApi} names them. */
+    /** Returns the operations below the API's prefix, named as {@link ClusterApi} names them. */
     private Map<String, JsonNode> operations() {
         Map<String, JsonNode> operations = new TreeMap<>();
         description

@@ -5,13 +5,13 @@ import org.quorate.management.Given;
 import org.quorate.management.Operator;
 import org.quorate.management.Signature;
 
-/** One thing that the dashboard can change. */
+/** An action that the dashboard offers. */
 interface Act {
     Signature parameters();
 
-    /** Changes nothing, and refuses what cannot be done. */
+    /** Describes what the action would do without changing anything, and throws if the action is not possible. */
     Plan plan(Given given) throws IOException;
 
-    /** With the machine's lock, after the plan was confirmed. */
+    /** Performs the action. It is called with the machine's lock held, after the plan was confirmed. */
     void run(Given given, Operator operator) throws IOException;
 }

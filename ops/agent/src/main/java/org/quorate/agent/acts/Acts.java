@@ -25,15 +25,18 @@ import org.quorate.management.linux.LinuxMachine;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
 
-/** The two steps of every act. A request is answered with a plan and its seal; one with that seal is carried out, if the plan is still the same. */
+/**
+ * Runs actions in two steps. The first request is answered with a plan and its seal, which is a hash of the plan. A
+ * second request with that seal performs the action, provided that the plan is still the same.
+ */
 public final class Acts {
-    /** The act's name follows. */
+    /** The path prefix of all actions. The action's name follows it. */
     public static final String PATH = "/quorate/acts/";
 
-    /** The one act that works without /etc/pve. */
+    /** The name of the only action that works without /etc/pve. */
     public static final String MAINTENANCE = "maintenance";
 
-    /** Of the changes on a machine. */
+    /** The lock that serializes changes on this machine. */
     @FunctionalInterface
     interface Lock {
         Closeable take() throws IOException;
@@ -60,7 +63,7 @@ public final class Acts {
         FileAccess.Lock taken = MachineLock.takeIfFree(LinuxMachine.INSTANCE);
         if (taken == null) {
             throw new Refusal(
-                    Refusal.Kind.BUSY, "another change is under way on this machine; try again when it is done");
+                    Refusal.Kind.BUSY, "another change is in progress on this machine; try again when it is done");
         }
         return taken::close;
     }
@@ -71,10 +74,11 @@ public final class Acts {
 
     /** Returns the error for a name that is not among the {@link #names}. */
     public Refusal unknown() {
-        return new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "there is no such act; there are " + Words.all(names()));
+        return new Refusal(
+                Refusal.Kind.UNKNOWN_REQUEST, "there is no such action; the actions are " + Words.all(names()));
     }
 
-    /** Each request, such as {@code POST /quorate/acts/link}, with its parameters. */
+    /** Returns each request, such as {@code POST /quorate/acts/link}, with its parameters. */
     public Map<String, Signature> requests() {
         Map<String, Signature> requests = new TreeMap<>();
         acts.forEach((name, act) -> requests.put("POST " + PATH + name, signature(act)));
@@ -85,7 +89,11 @@ public final class Acts {
         return act.parameters().optional("seal", ValueFormat.TEXT).flag("yes");
     }
 
-    /** @param who the user and his address, for the log */
+    /**
+     * Handles a request for an action.
+     *
+     * @param who the user and the source address, for the log
+     */
     public JsonNode answer(String who, String name, Map<String, String> parameters) throws IOException {
         Act act = acts.get(name);
         if (act == null) {
@@ -101,22 +109,23 @@ public final class Acts {
             if (!seal(plan).equals(given.text("seal"))) {
                 throw new Refusal(
                         Refusal.Kind.BUSY,
-                        "the cluster has changed since the plan was shown, so nothing was done; look at it again");
+                        "the cluster has changed since the plan was shown, so nothing was done; review the new plan");
             }
             if (!plan.question().isEmpty() && !given.isOn("yes")) {
                 throw new Refusal(
-                        Refusal.Kind.PARAMETER, "nothing was done, for the plan's question was not answered with yes");
+                        Refusal.Kind.PARAMETER,
+                        "nothing was done, because the plan's question was not answered with yes");
             }
             return run(who, act, given, plan);
         }
     }
 
     private JsonNode run(String who, Act act, Given given, Plan plan) throws Refusal {
-        String title = "act of " + who + ": " + plan.command();
+        String title = "action by " + who + ": " + plan.command();
         log.warn(title
                 + (plan.question().isEmpty()
                         ? ""
-                        : "; said yes to: " + Words.printable(plan.question().replace('\n', ' '))));
+                        : "; confirmed: " + Words.printable(plan.question().replace('\n', ' '))));
         ObjectNode answer = ApiJson.object();
         ArrayNode lines = answer.putArray("lines");
         try {
@@ -127,7 +136,7 @@ public final class Acts {
                     log.tell(line);
                 }
 
-                // only the question that he has seen
+                // Confirm only the question that the operator has seen.
                 @Override
                 public boolean confirms(String question) {
                     return !plan.question().isEmpty()

@@ -11,7 +11,7 @@ import org.quorate.management.change.ExpectedVotes;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.linux.LinuxMachine;
 
-/** {@code pvecm expected}. */
+/** Sets the expected votes, as {@code pvecm expected} does. */
 final class ExpectedVotesAct implements Act {
     @Override
     public Signature parameters() {
@@ -24,17 +24,18 @@ final class ExpectedVotesAct implements Act {
         ExpectedVotes.Outlook outlook = new ExpectedVotes(LinuxMachine.INSTANCE).outlook(expected);
         List<String> effects = new ArrayList<>();
         effects.add("Quorum will need " + outlook.quorum() + " of " + expected
-                + " votes, on all nodes of this ring. Present: " + outlook.present() + '.');
+                + " votes, on all nodes of this partition. Votes present: " + outlook.present() + '.');
         if (expected < outlook.all()) {
             effects.add("/etc/pve can then be written without " + ListedNode.names(outlook.absent())
-                    + ". Do not do the same there.");
+                    + ". Do not lower the expected votes there too, or you cause a split brain.");
         }
         return new Plan(
                 "pvecm expected " + expected,
                 effects,
                 expected < outlook.all()
                         ? "All " + outlook.all() + " votes are expected again as soon as most of them are back."
-                        : "Set the number again. corosync.conf, which has " + outlook.all() + " votes, is not changed.",
+                        : "Set the expected votes back to the previous value. corosync.conf, which has " + outlook.all()
+                                + " votes, is not changed.",
                 outlook.danger());
     }
 

@@ -16,17 +16,16 @@ import org.quorate.management.conf.ClusterConf;
 import org.quorate.management.conf.ListedNode;
 import org.quorate.management.linux.LinuxMachine;
 
-/** {@code pvecm address}. */
+/** Adds, changes or removes a link, as {@code pvecm address} does. */
 final class LinkAct implements Act {
     private static final String ALL_NODES =
-            "corosync.conf changes on all nodes, and their engines take it while they run.";
+            "corosync.conf changes on all nodes, and corosync reloads it without a restart.";
 
     @Override
     public Signature parameters() {
         return LinkChange.PARAMETERS
                 .required(
-                        "verb",
-                        (_, verb) -> verb.matches("add|change|remove") ? null : "is none of add, change, remove")
+                        "verb", (_, verb) -> verb.matches("add|change|remove") ? null : "must be add, change or remove")
                 .optional("addresses", ValueFormat.TEXT);
     }
 
@@ -48,7 +47,7 @@ final class LinkAct implements Act {
                         List.of(
                                 "Link " + link + " is added: " + words(addresses) + '.',
                                 ALL_NODES,
-                                "It is taken away again unless each node reaches each other on it within 20 s."),
+                                "The link is removed again unless all nodes reach each other over it within 20 s."),
                         command("remove", link, Map.of()),
                         "");
             }
@@ -59,8 +58,9 @@ final class LinkAct implements Act {
                         command,
                         List.of(
                                 "Link " + link + " gets new addresses: " + words(addresses)
-                                        + ". Those machines must have the old and the new one meanwhile.",
-                                "Link " + spare + " carries the ring in between, so firewalls must allow its port.",
+                                        + ". Those machines must have both the old and the new address during the change.",
+                                "Link " + spare
+                                        + " carries the cluster traffic during the change, so firewalls must allow its port.",
                                 ALL_NODES),
                         command("change", link, former),
                         "");
@@ -69,7 +69,7 @@ final class LinkAct implements Act {
                 new Plan(
                         command,
                         List.of(
-                                "Link " + link + " is removed, if all nodes reach each other on what remains: link "
+                                "Link " + link + " is removed, if all nodes reach each other over the remaining link "
                                         + Words.all(LinkChange.remaining(conf, link)) + '.',
                                 ALL_NODES),
                         command("add", link, former) + " (without the link's options, such as its priority)",
@@ -94,7 +94,7 @@ final class LinkAct implements Act {
         if (text.isEmpty() != given.text("verb").equals("remove")) {
             throw new Refusal(
                     Refusal.Kind.PARAMETER,
-                    text.isEmpty() ? "give NODE=ADDRESS" : "a link is removed without addresses");
+                    text.isEmpty() ? "give NODE=ADDRESS" : "give no addresses when you remove a link");
         }
         return text.isEmpty() ? Map.of() : LinkChange.addresses(List.of(text.split("\\s+")));
     }

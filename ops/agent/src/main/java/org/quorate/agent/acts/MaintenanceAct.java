@@ -15,7 +15,7 @@ import org.quorate.management.Refusal;
 import org.quorate.management.Signature;
 import org.quorate.management.linux.LinuxMachine;
 
-/** Takes this node out of the ring in order, so that the others wait for no timeout, and brings it back. */
+/** Stops corosync on this node cleanly, so that the other nodes do not wait for a timeout, or starts it again. */
 final class MaintenanceAct implements Act {
     private static final String STOP = "systemctl stop " + Unit.ENGINE;
     private static final String START = "systemctl start " + Unit.ENGINE;
@@ -28,8 +28,7 @@ final class MaintenanceAct implements Act {
 
     @Override
     public Signature parameters() {
-        return Signature.NONE.required(
-                "verb", (_, verb) -> verb.matches("begin|end") ? null : "is neither begin nor end");
+        return Signature.NONE.required("verb", (_, verb) -> verb.matches("begin|end") ? null : "must be begin or end");
     }
 
     @Override
@@ -38,51 +37,53 @@ final class MaintenanceAct implements Act {
         boolean runs = facts.ring() != null || facts.program(Program.ENGINE).isPresent();
         if (given.text("verb").equals("end")) {
             if (runs) {
-                throw new Refusal("the engine of " + facts.host() + " runs already");
+                throw new Refusal("corosync on " + facts.host() + " is already running");
             }
             return new Plan(
                     START,
-                    List.of("The engine of " + facts.host() + " starts, and joins the ring with its votes."),
+                    List.of("corosync on " + facts.host()
+                            + " starts, and the node rejoins the cluster with its votes."),
                     STOP,
                     "");
         }
         if (!runs) {
-            throw new Refusal("the engine of " + facts.host() + " is stopped already");
+            throw new Refusal("corosync on " + facts.host() + " is already stopped");
         }
         return stopping(facts);
     }
 
     private static Plan stopping(NodeFacts facts) {
-        List<String> effects = new ArrayList<>(List.of("The engine of " + facts.host()
-                + " leaves the ring and stops, until it is started or the machine boots."));
+        List<String> effects = new ArrayList<>(List.of("corosync on " + facts.host()
+                + " leaves the cluster and stays stopped until you start it or the machine reboots."));
         if (facts.tree() != null) {
-            effects.add("/etc/pve is read-only here meanwhile. Guests keep running.");
+            effects.add("/etc/pve is read-only on this node during that time. Guests keep running.");
         }
-        effects.add("Services that need the engine, such as Pacemaker, stop with it.");
+        effects.add("Services that need corosync, such as Pacemaker, stop with it.");
         Ring ring = facts.ring();
         Ring.Votes votes = ring == null ? null : ring.votes();
         String question = "";
         if (ring == null || votes == null) {
-            question = "Nothing is known of the votes, so the others may lose quorum. Stop all the same?";
+            question = "The votes are unknown, so the other nodes may lose quorum. Stop anyway?";
         } else if (!ring.quorate()) {
-            effects.add("This node's ring has no quorum now, and will have none then.");
+            effects.add("This node's partition has no quorum now, and will have none afterwards.");
         } else {
             long left = votes.total() - votes.ofMembers().getOrDefault(facts.nodeId(), 0L);
             if (left < votes.quorum() || ring.members().size() == 1) {
                 question = "Without this node the cluster has " + Words.count(left, "vote") + ", and quorum needs "
-                        + votes.quorum() + ". It may stop working on ALL nodes. Stop all the same?";
+                        + votes.quorum() + ". It may stop working on ALL nodes. Stop anyway?";
             } else {
-                effects.add("The others keep quorum, with " + Words.count(left, "vote") + " where it needs "
-                        + votes.quorum() + '.' + (left == votes.quorum() ? " No further vote may be lost." : ""));
+                effects.add("The other nodes keep quorum, with " + Words.count(left, "vote") + "; quorum needs "
+                        + votes.quorum() + '.'
+                        + (left == votes.quorum() ? " Losing one more vote would lose quorum." : ""));
             }
         }
-        return new Plan(STOP, effects, "End the maintenance on this page, or: " + START, question);
+        return new Plan(STOP, effects, "End the maintenance on this page, or run: " + START, question);
     }
 
     @Override
     public void run(Given given, Operator operator) throws IOException {
         boolean begins = given.text("verb").equals("begin");
         LinuxMachine.INSTANCE.programs().must((begins ? STOP : START).split(" "));
-        operator.tell(begins ? "The engine is stopped." : "The engine is started.");
+        operator.tell(begins ? "corosync is stopped." : "corosync is started.");
     }
 }

@@ -3,9 +3,9 @@ package org.quorate.agent.acts;
 import java.util.List;
 
 /**
- * What an act would do now.
+ * What an action would do if it ran now.
  *
- * @param command that does the same in a shell; it names the act in the log
- * @param question to which the operator must say yes; empty if the act is safe
+ * @param command the equivalent shell command, which also identifies the action in the log
+ * @param question the question that the operator must confirm; empty if the action is safe
  */
 record Plan(String command, List<String> effects, String undo, String question) {}

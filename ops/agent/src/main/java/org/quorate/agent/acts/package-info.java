@@ -1,4 +1,4 @@
-/** What the dashboard can change: each act first tells what it would do. */
+/** The actions that the dashboard offers. Each one first shows what it would do. */
 @NullMarked
 package org.quorate.agent.acts;
 

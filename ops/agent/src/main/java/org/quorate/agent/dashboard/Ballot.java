@@ -8,15 +8,15 @@ import org.quorate.diagnosis.fact.QuorumDevice;
 import org.quorate.diagnosis.fact.Ring;
 
 /**
- * The votes in the ring that counts.
+ * The votes in the main partition.
  *
- * @param options of votequorum, as in corosync.conf
+ * @param options the votequorum options, named as in corosync.conf
  */
 record Ballot(long expected, long total, long quorum, List<Voter> voters, List<String> options) {
-    /** A node, or the quorum device. */
+    /** A node or the QDevice. */
     record Voter(String name, long votes, boolean cast, String state) {}
 
-    /** {@code null} if no engine tells of votes. */
+    /** Returns the summary, or {@code null} if no node reports votes. */
     static @Nullable Ballot of(ClusterFacts facts) {
         Ring ring = facts.mainRing().orElse(null);
         Ring.Votes votes = ring == null ? null : ring.votes();
@@ -43,13 +43,13 @@ record Ballot(long expected, long total, long quorum, List<Voter> voters, List<S
 
     private static Voter device(Ring.Votes votes, @Nullable QuorumDevice device) {
         boolean casts = votes.flags().contains("device_cast_vote");
-        String state = "votes for this ring";
+        String state = "votes for this partition";
         if (!votes.flags().contains("device_registered")) {
-            state = "its service does not run";
+            state = "corosync-qdevice is not running";
         } else if (!casts) {
             state = device == null || device.obstacle().isEmpty()
-                    ? "does not vote for this ring"
-                    : "away: " + device.obstacle();
+                    ? "does not vote for this partition"
+                    : "unreachable: " + device.obstacle();
         }
         return new Voter("QDevice" + (device == null ? "" : " at " + device.host()), votes.ofDevice(), casts, state);
     }

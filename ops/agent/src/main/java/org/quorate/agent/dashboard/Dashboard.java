@@ -19,12 +19,12 @@ import org.quorate.agent.http.Responses;
 import org.quorate.agent.http.Route;
 import org.quorate.diagnosis.gather.Survey;
 
-/** Serves the page, its files, and at {@code /events} the stream that keeps it up to date. */
+/** Serves the page, its static files, and the event stream at {@code /events} that keeps it up to date. */
 public final class Dashboard {
-    /** A stream ends by itself, and the page opens another. The server's limit for an answer must be longer. */
+    /** The lifetime of a stream, after which the page opens a new one. The server's response timeout must be longer. */
     public static final Duration STREAM = Duration.ofMinutes(2);
 
-    /** Each has a thread and a connection, and joins must find some left. */
+    /** The maximum number of viewers. Each needs a thread and a connection, and some must be left for joins. */
     static final int MOST_VIEWERS = 32;
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -44,7 +44,7 @@ public final class Dashboard {
             "login.js", SCRIPT,
             "acts.js", SCRIPT);
 
-    /** Who may see the cluster. The page's files are for all. */
+    /** Decides who may see the cluster. The page's static files are public. */
     @FunctionalInterface
     public interface Audience {
         boolean includes(HttpExchange exchange) throws IOException;
@@ -55,14 +55,18 @@ public final class Dashboard {
     private final boolean offersActs;
     private final Semaphore seats = new Semaphore(MOST_VIEWERS);
 
-    /** @param offersActs whether the same server takes logins and acts */
+    /**
+     * Creates the handler.
+     *
+     * @param offersActs whether the same server accepts logins and actions
+     */
     public Dashboard(Survey survey, Audience audience, boolean offersActs) {
         this.feed = new Feed(survey, PAUSE);
         this.audience = audience;
         this.offersActs = offersActs;
     }
 
-    /** The last route matches every request. */
+    /** Returns the routes. The last one matches every request. */
     public List<Route> routes() {
         List<Route> routes = new ArrayList<>();
         routes.add(Route.page("/", file("index.html")));
@@ -75,7 +79,7 @@ public final class Dashboard {
                         exchange, HttpURLConnection.HTTP_NOT_FOUND, "there is no such page; the dashboard is at /"))));
         routes.add(Route.fallback(Route.ANY_METHOD, "/*", withPolicy(exchange -> {
             Responses.allowOnlyReading(exchange);
-            Responses.line(exchange, HttpURLConnection.HTTP_BAD_METHOD, "this can only be read");
+            Responses.line(exchange, HttpURLConnection.HTTP_BAD_METHOD, "this page supports only GET and HEAD");
         })));
         return routes;
     }
@@ -109,7 +113,7 @@ public final class Dashboard {
             Responses.line(
                     exchange,
                     HttpURLConnection.HTTP_UNAVAILABLE,
-                    "this node has " + MOST_VIEWERS + " viewers, and takes no more");
+                    "this node has reached its limit of " + MOST_VIEWERS + " viewers");
         } else {
             try {
                 stream(exchange);
@@ -121,7 +125,7 @@ public final class Dashboard {
         }
     }
 
-    /** A viewer who has gone ends it by the failure of a write. */
+    /** Streams updates to one viewer. If the viewer disconnects, a write fails and ends the stream. */
     private void stream(HttpExchange exchange) throws IOException, InterruptedException {
         exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);

@@ -9,28 +9,39 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.gather.Survey;
 
-/** One survey at a time for all viewers. It has no thread: the viewer who is first makes it, so none is made while nobody looks. */
+/**
+ * Shares one collection of facts among all viewers. It has no thread of its own: the first viewer that needs an update
+ * collects it, so nothing is collected while nobody is watching.
+ */
 final class Feed {
     private static final Duration BUDGET = Duration.ofSeconds(4);
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** @param json a {@link View}, or an object with {@code failure}; one line */
+    /**
+     * One update of the page.
+     *
+     * @param json one line with a {@link View}, or with an object that has the member {@code failure}
+     */
     record Edition(long number, long madeNanos, byte[] json) {}
 
     private final Survey survey;
     private final Duration pause;
-    /** Fair, so that all get an edition before the quickest begins the next. */
+    /** The lock is fair, so that every viewer gets an update before the fastest one starts the next. */
     private final Lock turn = new ReentrantLock(true);
 
     private volatile @Nullable Edition latest;
 
-    /** @param pause between surveys */
+    /**
+     * Creates a feed.
+     *
+     * @param pause the time between two collections
+     */
     Feed(Survey survey, Duration pause) {
         this.survey = survey;
         this.pause = pause;
     }
 
-    /** Waits for an edition that the viewer has not seen; 0 for one who has seen none. */
+    /** Waits for an update that is newer than {@code seen}, which is 0 for a new viewer. */
     Edition after(long seen) throws IOException, InterruptedException {
         Edition ready = unseen(seen);
         if (ready != null) {
@@ -64,7 +75,7 @@ final class Feed {
         try {
             content = View.of(survey.take(BUDGET));
         } catch (RuntimeException e) {
-            content = Map.of("failure", "the survey has failed: " + e);
+            content = Map.of("failure", "collecting the cluster state failed: " + e);
         }
         Edition made =
                 new Edition(last == null ? 1 : last.number + 1, System.nanoTime(), MAPPER.writeValueAsBytes(content));

@@ -6,9 +6,9 @@ import org.quorate.diagnosis.Report;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.history.Story;
 
-/** The first screen. The names are those of the page's elements. */
+/** The five tiles at the top of the dashboard. The component names are the ids of the page's elements. */
 record FiveAnswers(Verdict quorate, Verdict members, Verdict links, Verdict changed, Verdict next) {
-    /** Older news is no longer marked as bad. */
+    /** The age after which the last event is no longer highlighted as a problem. */
     private static final Duration NEWS = Duration.ofMinutes(15);
 
     static FiveAnswers of(ClusterFacts facts, Report report, List<Story.Entry> story) {
@@ -23,7 +23,7 @@ record FiveAnswers(Verdict quorate, Verdict members, Verdict links, Verdict chan
 
     private static Verdict changed(List<Story.Entry> story, long nowMs) {
         if (story.isEmpty()) {
-            return new Verdict(Level.UNKNOWN, "Unknown", "No node has a record of events.");
+            return new Verdict(Level.UNKNOWN, "Unknown", "No node has recorded any events.");
         }
         Story.Entry last = story.getLast();
         return new Verdict(

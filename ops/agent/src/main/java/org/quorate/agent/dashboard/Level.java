@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 import org.quorate.diagnosis.finding.Severity;
 
-/** How something is marked on the page. */
+/** The status with which the page marks an item. */
 enum Level {
     OK,
-    /** Neither good nor bad. */
+    /** The item is neither good nor bad. */
     NOTE,
     UNKNOWN,
     WARNING,

@@ -10,18 +10,19 @@ import org.quorate.diagnosis.fact.Link;
 import org.quorate.diagnosis.fact.NodeFacts;
 
 /**
- * One link between all nodes.
+ * The state of one link between all pairs of nodes.
  *
- * @param rows by the node that tells, then by the one that it tells of, both in the order of the survey's answers
+ * @param rows a row for each reporting node, with a cell for each peer; both are in the order of
+ *     {@link ClusterFacts#answers}
  */
 record LinkMatrix(int link, List<List<Cell>> rows) {
-    /** What a cluster's network should stay below. */
+    /** The round-trip time that a cluster network should stay below. */
     private static final long SLOW_US = 5000;
 
-    /** As the doctor has it: one or two may only be late. */
+    /** The number of lost pings from which a link counts as lossy. As in the doctor, one or two may merely be late. */
     private static final int LEAST_LOST = 3;
 
-    /** Of one direction. */
+    /** The state of one direction of a link. */
     enum State {
         SELF,
         UP,
@@ -32,8 +33,10 @@ record LinkMatrix(int link, List<List<Cell>> rows) {
     }
 
     /**
-     * @param latencyUs of a round trip; -1 if it is not known, as the next
-     * @param lossPercent of echo requests
+     * One direction of a link.
+     *
+     * @param latencyUs the round-trip time; -1 if it is unknown
+     * @param lossPercent the share of lost pings; -1 if it is unknown
      */
     record Cell(State state, long latencyUs, long lossPercent, long mtu, long downCount) {
         private static Cell bare(State state) {
@@ -62,8 +65,8 @@ record LinkMatrix(int link, List<List<Cell>> rows) {
         if (!link.connected()) {
             return new Cell(State.DOWN, -1, -1, 0, link.downCount());
         }
-        // on a link that works, no echo at all means a filter for ICMP; knet's own latency includes the engines'
-        // waiting
+        // If a working link answers no ping at all, ICMP is filtered. Only then use knet's latency, which includes the
+        // daemons' delays.
         Echo echo = told.echo(to, number).filter(each -> each.answered() > 0).orElse(null);
         if (echo == null) {
             return new Cell(State.UP, link.latencyUs(), -1, link.mtu(), link.downCount());
@@ -74,7 +77,7 @@ record LinkMatrix(int link, List<List<Cell>> rows) {
         return new Cell(state, echo.medianUs(), Math.round(100 * echo.loss()), link.mtu(), link.downCount());
     }
 
-    /** The worse of what the two ends say; one end's word is enough. */
+    /** Returns the worse of the states that the two ends report. A report from one end is enough. */
     State between(int one, int other) {
         return Stream.of(rows.get(one).get(other).state, rows.get(other).get(one).state)
                 .filter(state -> state != State.UNKNOWN)

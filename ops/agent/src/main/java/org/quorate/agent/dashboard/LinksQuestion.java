@@ -14,7 +14,7 @@ import org.quorate.diagnosis.fact.Words;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Stage;
 
-/** Which links are bad? */
+/** Computes the tile that shows which links have problems. */
 final class LinksQuestion {
     private LinksQuestion() {}
 
@@ -36,7 +36,7 @@ final class LinksQuestion {
             return new Verdict(
                     cutsOff(links, names.size()) ? Level.FAILURE : Level.WARNING,
                     "L" + bad.getFirst().substring(1),
-                    cause == null ? rest : "The doctor: " + cause.headline() + '.');
+                    cause == null ? rest : "Likely cause: " + cause.headline() + '.');
         }
         if (cause != null) {
             return new Verdict(Level.of(cause.severity()), cause.headline(), "No link is down.");
@@ -47,14 +47,13 @@ final class LinksQuestion {
                         .flatMap(one -> IntStream.range(0, one).mapToObj(other -> link.between(one, other))))
                 .toList();
         if (!states.contains(State.UP)) {
-            return new Verdict(Level.UNKNOWN, "Unknown", "No engine tells of its links.");
+            return new Verdict(Level.UNKNOWN, "Unknown", "No node reports the state of its links.");
         }
         if (states.contains(State.UNKNOWN)) {
             return new Verdict(
                     Level.UNKNOWN,
-                    "None that is known",
-                    "Of " + Collections.frequency(states, State.UNKNOWN) + " of " + states.size()
-                            + " connections neither end tells.");
+                    "None known",
+                    "No data for " + Collections.frequency(states, State.UNKNOWN) + " of " + states.size() + " links.");
         }
         long slowest = links.stream()
                 .flatMap(link -> link.rows().stream())
@@ -69,7 +68,7 @@ final class LinksQuestion {
                         + '.');
     }
 
-    /** Links with the same trouble at the same place are named together. */
+    /** Describes the links in this state. Links with the same problem between the same nodes are named together. */
     private static List<String> troubles(List<LinkMatrix> links, State state, List<String> names) {
         Map<String, List<Integer>> byPlace = new LinkedHashMap<>();
         for (LinkMatrix link : links) {
@@ -87,10 +86,14 @@ final class LinksQuestion {
         return troubles;
     }
 
-    /** A node that has the trouble with all others stands for all its pairs. */
+    /**
+     * Describes where a link is in this state. A node that has the problem with all other nodes is named instead of all
+     * its pairs.
+     */
     private static List<String> places(LinkMatrix link, State state, List<String> names) {
         List<Integer> all = IntStream.range(0, names.size()).boxed().toList();
-        // one whose engine is away is the trouble itself, and must not make a survivor look like it
+        // A node without a running corosync is the problem itself, and must not make a surviving node look like the
+        // problem.
         List<Integer> telling = all.stream()
                 .filter(one -> link.rows().get(one).stream().anyMatch(cell -> isKnown(cell.state())))
                 .toList();
@@ -125,7 +128,7 @@ final class LinksQuestion {
         return state != State.SELF && state != State.UNKNOWN;
     }
 
-    /** Whether two nodes have no link left. */
+    /** Returns whether any two nodes have no working link left. */
     private static boolean cutsOff(List<LinkMatrix> links, int nodes) {
         return IntStream.range(0, nodes)
                 .anyMatch(one -> IntStream.range(0, one)

@@ -3,7 +3,7 @@ package org.quorate.agent.dashboard;
 import java.util.List;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
-/** Who is in? */
+/** Computes the tile that shows which nodes are members. */
 final class MembersQuestion {
     private MembersQuestion() {}
 
@@ -11,11 +11,11 @@ final class MembersQuestion {
         if (facts.mainRing().isEmpty() || nodes.isEmpty()) {
             boolean isSure = !nodes.isEmpty() && QuorumQuestion.answer(facts).level() == Level.FAILURE;
             return isSure
-                    ? new Verdict(Level.FAILURE, "0 of " + nodes.size() + " nodes", "There is no ring.")
+                    ? new Verdict(Level.FAILURE, "0 of " + nodes.size() + " nodes", "There is no membership.")
                     : new Verdict(
                             Level.UNKNOWN,
                             "Unknown",
-                            nodes.isEmpty() ? "No node list is known." : "No engine tells of a ring.");
+                            nodes.isEmpty() ? "No node list is known." : "No node reports a membership.");
         }
         List<NodeCard> out = nodes.stream().filter(node -> !node.in()).toList();
         if (!out.isEmpty()) {
@@ -23,22 +23,22 @@ final class MembersQuestion {
                     Level.FAILURE,
                     (nodes.size() - out.size()) + " of " + nodes.size() + " nodes",
                     out.size() == 1
-                            ? out.getFirst().name() + " is out: "
+                            ? out.getFirst().name() + " is missing: "
                                     + out.getFirst().problem() + '.'
-                            : "Out: " + names(out) + '.');
+                            : "Missing: " + names(out) + '.');
         }
         String all = nodes.size() == 1 ? "The only node" : "All " + nodes.size() + " nodes";
-        List<NodeCard> ailing =
+        List<NodeCard> degraded =
                 nodes.stream().filter(node -> node.level() == Level.FAILURE).toList();
-        if (ailing.isEmpty()) {
+        if (degraded.isEmpty()) {
             return new Verdict(Level.OK, all, names(nodes));
         }
-        NodeCard first = ailing.getFirst();
+        NodeCard first = degraded.getFirst();
         return new Verdict(
                 Level.WARNING,
-                all + ", " + ailing.size() + " ailing",
+                all + ", " + degraded.size() + " degraded",
                 first.name() + ": " + first.problem() + '.'
-                        + (ailing.size() == 1 ? "" : " Also " + names(ailing.subList(1, ailing.size())) + '.'));
+                        + (degraded.size() == 1 ? "" : " Also " + names(degraded.subList(1, degraded.size())) + '.'));
     }
 
     private static String names(List<NodeCard> nodes) {

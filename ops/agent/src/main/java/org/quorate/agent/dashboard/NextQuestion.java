@@ -11,7 +11,7 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 
-/** What may fail next? */
+/** Computes the tile that shows what may fail next. */
 final class NextQuestion {
     private NextQuestion() {}
 
@@ -19,19 +19,19 @@ final class NextQuestion {
         Ring ring = facts.mainRing().orElse(null);
         Ring.Votes votes = ring == null ? null : ring.votes();
         if (ring == null || votes == null) {
-            return new Verdict(Level.UNKNOWN, "Unknown", "No engine tells of votes.");
+            return new Verdict(Level.UNKNOWN, "Unknown", "No node reports its votes.");
         }
         long spare = votes.total() - votes.quorum();
         if (!ring.quorate()) {
             return new Verdict(
                     Level.FAILURE,
-                    "Quorum is lost already",
+                    "Quorum is already lost",
                     spare < 0
-                            ? "It comes back with " + Words.count(-spare, "more vote") + '.'
-                            : "The votes are there, but the ring waits until it has seen all nodes.");
+                            ? "Regaining it needs " + Words.count(-spare, "more vote") + '.'
+                            : "There are enough votes, but the cluster waits until it has seen all nodes (wait_for_all).");
         }
         if (facts.answers().size() == 1) {
-            return new Verdict(Level.NOTE, "This node", "No other one can take over.");
+            return new Verdict(Level.NOTE, "This node", "No other node can take over.");
         }
         List<String> vital = ring.members().stream()
                 .filter(id -> votes.ofMembers().getOrDefault(id, 0L) > spare
@@ -41,7 +41,7 @@ final class NextQuestion {
         if (!vital.isEmpty()) {
             return fragile(vital, ring, votes);
         }
-        String margin = "Quorum outlasts the loss of any " + Words.count(bearable(votes, spare), "node") + '.';
+        String margin = "Quorum survives the loss of any " + Words.count(bearable(votes, spare), "node") + '.';
         List<String> hanging = onLastLink(facts, links);
         if (!hanging.isEmpty()) {
             return new Verdict(
@@ -58,22 +58,22 @@ final class NextQuestion {
         }
         if (report.status() == Report.Status.WELL) {
             return new Verdict(
-                    Level.OK, "Nothing in sight", margin + (links.size() == 1 ? " There is only one link." : ""));
+                    Level.OK, "No known risk", margin + (links.size() == 1 ? " There is only one link." : ""));
         }
         return report.status() == Report.Status.UNKNOWN
-                ? new Verdict(Level.UNKNOWN, "Not all could be looked at", margin)
+                ? new Verdict(Level.UNKNOWN, "Not everything could be checked", margin)
                 : new Verdict(Level.NOTE, "Nothing beyond the findings", margin);
     }
 
     private static Verdict fragile(List<String> vital, Ring ring, Ring.Votes votes) {
         String who = vital.size() == ring.members().size() && vital.size() > 1
-                ? "One more node lost"
+                ? "Losing one more node"
                 : "Losing " + (vital.size() > 1 ? "one of " : "") + Verdict.some(vital);
         if (votes.flags().contains("auto_tie_breaker") && 2 * (votes.total() - 1) == votes.expected()) {
             return new Verdict(
                     Level.WARNING,
                     who + " may mean no quorum",
-                    "Half of the votes are enough only with the tie-breaker's node.");
+                    "Half of the votes are enough only if they include the tie-breaker node.");
         }
         return new Verdict(
                 Level.WARNING,
@@ -81,7 +81,7 @@ final class NextQuestion {
                 "Then the cluster's files are read-only, and no guest can start.");
     }
 
-    /** If those with the most votes go first. */
+    /** Returns how many nodes can fail without losing quorum, assuming that those with the most votes fail first. */
     private static int bearable(Ring.Votes votes, long spare) {
         List<Long> heaviestFirst = votes.ofMembers().values().stream()
                 .sorted(Comparator.reverseOrder())
@@ -94,7 +94,7 @@ final class NextQuestion {
         return lost;
     }
 
-    /** The pairs that had several links, and have one. */
+    /** Returns the pairs of nodes that have several links, of which only one still works. */
     private static List<String> onLastLink(ClusterFacts facts, List<LinkMatrix> links) {
         List<String> pairs = new ArrayList<>();
         for (int one = 0; one < facts.answers().size(); one++) {

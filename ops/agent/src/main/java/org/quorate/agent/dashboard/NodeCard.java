@@ -17,12 +17,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Stage;
 
 /**
- * A node with its parts, each of which needs the one before.
+ * The card of one node, with the state of its components. Each component depends on the previous one.
  *
- * @param problem what the first part that is not well does; empty if all are
- * @param cause the doctor's first finding about a node that has failed; may be empty
+ * @param problem what is wrong with the first unhealthy component; empty if all are healthy
+ * @param cause the doctor's first finding about a failed node; may be empty
  * @param step what to do about it
- * @param command for root's shell on the node that shows the page; may be empty
+ * @param command a command for a root shell on the node that serves the page; may be empty
  */
 record NodeCard(
         long id,
@@ -35,11 +35,15 @@ record NodeCard(
         String cause,
         String step,
         String command) {
-    /** @param state a word or two */
+    /**
+     * One component of a node.
+     *
+     * @param state a label of one or two words
+     */
     record Part(String name, Level level, String state) {}
 
     private record Condition(Part part, String problem, String step) {
-        static Condition well(String name, String state) {
+        static Condition healthy(String name, String state) {
             return new Condition(new Part(name, Level.OK, state), "", "");
         }
 
@@ -53,9 +57,9 @@ record NodeCard(
     }
 
     private static final String MACHINE = "Machine";
-    private static final String ENGINE = "Engine";
-    private static final String RING = "Ring";
-    static final String FILES = "Files";
+    private static final String ENGINE = "corosync";
+    private static final String RING = "Membership";
+    static final String FILES = "pmxcfs";
 
     static List<NodeCard> all(ClusterFacts facts, Report report) {
         return facts.answers().stream().map(node -> of(node, facts, report)).toList();
@@ -103,47 +107,47 @@ record NodeCard(
 
     private static Condition machine(Answer node, ClusterFacts facts) {
         if (node.facts() != null) {
-            return Condition.well(MACHINE, "answers");
+            return Condition.healthy(MACHINE, "reachable");
         }
         if (facts.isIn(node.id())) {
             return new Condition(
-                    new Part(MACHINE, Level.UNKNOWN, "tells nothing"),
-                    "it is in the ring, but cannot be asked: " + node.failure(),
-                    "Look at 'systemctl status quorate-api' there, and at firewalls for TCP port 8006.");
+                    new Part(MACHINE, Level.UNKNOWN, "no data"),
+                    "it is a member, but cannot be queried: " + node.failure(),
+                    "Check 'systemctl status quorate-api' on that node, and the firewall rules for TCP port 8006.");
         }
         return Condition.failed(
                 MACHINE,
                 "no answer",
                 "the machine does not answer",
-                "See whether it is switched on, and whether its network works.");
+                "Check that it is powered on and that its network works.");
     }
 
     private static Condition engine(Answer node, ClusterFacts facts) {
         NodeFacts told = node.facts();
         if (told == null) {
-            return facts.isIn(node.id()) ? Condition.well(ENGINE, "runs") : Condition.unknown(ENGINE);
+            return facts.isIn(node.id()) ? Condition.healthy(ENGINE, "running") : Condition.unknown(ENGINE);
         }
         if (told.ring() != null) {
-            return Condition.well(ENGINE, "runs");
+            return Condition.healthy(ENGINE, "running");
         }
         if (told.program(Program.ENGINE).filter(Program::stopped).isPresent()) {
-            return Condition.failed(ENGINE, "paused", "the engine is paused", "Let it go on, with the signal CONT.");
+            return Condition.failed(ENGINE, "paused", "corosync is paused", "Resume it with SIGCONT.");
         }
         if (!told.unknown().containsKey(NodeFacts.RING) && !facts.isIn(node.id())) {
             return Condition.failed(
                     ENGINE,
                     "not running",
-                    "the engine does not run",
-                    "Read 'journalctl -u corosync' there, then start it.");
+                    "corosync is not running",
+                    "Read 'journalctl -u corosync' on that node, then start corosync.");
         }
-        // it may be the asker who lacks the right to ask
+        // The cause may be that the querying user lacks the permission.
         return new Condition(
                 new Part(
                         ENGINE,
                         facts.mainRing().isEmpty() || facts.isIn(node.id()) ? Level.UNKNOWN : Level.FAILURE,
                         "no answer"),
-                "the engine does not answer",
-                "Run 'quorate doctor' there, as root.");
+                "corosync does not answer",
+                "Run 'quorate doctor' on that node as root, so that it can query corosync.");
     }
 
     private static Condition ring(Answer node, ClusterFacts facts) {
@@ -154,16 +158,16 @@ record NodeCard(
         if (!main.members().contains(node.id())) {
             return Condition.failed(
                     RING,
-                    "out",
-                    "it is cut off from the ring",
-                    "Look at its links, and compare its corosync.conf and key with the others'.");
+                    "not a member",
+                    "it is cut off from the cluster",
+                    "Check its links, and compare its corosync.conf and authkey with those of the other nodes.");
         }
         return main.quorate()
-                ? Condition.well(RING, "member")
-                : Condition.failed(RING, "no quorum", "its ring has no quorum", "Bring the missing nodes back.");
+                ? Condition.healthy(RING, "member")
+                : Condition.failed(RING, "no quorum", "its partition has no quorum", "Bring the missing nodes back.");
     }
 
-    /** {@code null} for a node without the cluster file system. */
+    /** Returns the state of pmxcfs, or {@code null} for a node without it. */
     private static @Nullable Condition files(Answer node, ClusterFacts facts) {
         NodeFacts told = node.facts();
         Tree tree = told == null ? null : told.tree();
@@ -180,18 +184,22 @@ record NodeCard(
             if (!facts.isIn(node.id())) {
                 return Condition.unknown(FILES);
             }
-            return group.contains(node.id()) ? Condition.well(FILES, "replicated") : outOfGroup();
+            return group.contains(node.id()) ? Condition.healthy(FILES, "replicated") : outOfGroup();
         }
-        String restart = "Restart pve-cluster there.";
+        String restart = "Restart pve-cluster on that node.";
         return switch (tree.state()) {
-            case WRITABLE -> isOutOfGroup(node.id(), facts) ? outOfGroup() : Condition.well(FILES, "writable");
+            case WRITABLE -> isOutOfGroup(node.id(), facts) ? outOfGroup() : Condition.healthy(FILES, "writable");
             case READ_ONLY ->
                 Condition.failed(
-                        FILES, "read-only", tree.mount() + " is read-only", "Read 'journalctl -u pve-cluster' there.");
+                        FILES,
+                        "read-only",
+                        tree.mount() + " is read-only",
+                        "Read 'journalctl -u pve-cluster' on that node.");
             case NOT_MOUNTED ->
-                Condition.failed(FILES, "not mounted", tree.mount() + " is not mounted", "Start pve-cluster there.");
+                Condition.failed(
+                        FILES, "not mounted", tree.mount() + " is not mounted", "Start pve-cluster on that node.");
             case STALE ->
-                Condition.failed(FILES, "dead mount", "the process behind " + tree.mount() + " is gone", restart);
+                Condition.failed(FILES, "stale mount", tree.mount() + " is mounted, but pmxcfs has exited", restart);
             case SILENT -> Condition.failed(FILES, "no answer", tree.mount() + " does not answer", restart);
         };
     }
@@ -206,6 +214,9 @@ record NodeCard(
 
     private static Condition outOfGroup() {
         return Condition.failed(
-                FILES, "not replicated", "its file system is not in the cluster's group", "Restart pve-cluster there.");
+                FILES,
+                "not replicated",
+                "its pmxcfs is not replicating with the cluster",
+                "Restart pve-cluster on that node.");
     }
 }

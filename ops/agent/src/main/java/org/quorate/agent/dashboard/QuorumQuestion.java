@@ -8,7 +8,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Ring;
 
-/** Quorate? */
+/** Computes the tile that shows whether the cluster is quorate. */
 final class QuorumQuestion {
     private QuorumQuestion() {}
 
@@ -21,20 +21,18 @@ final class QuorumQuestion {
                 .toList();
         if (ring == null) {
             if (facts.answers().isEmpty()) {
-                return new Verdict(Level.UNKNOWN, "Unknown", "No engine answers, and this node has no node list.");
+                return new Verdict(
+                        Level.UNKNOWN, "Unknown", "corosync does not answer, and this node has no node list.");
             }
             return untold.isEmpty()
-                    ? new Verdict(Level.FAILURE, "No", "No node's engine runs.")
-                    : new Verdict(
-                            Level.UNKNOWN,
-                            "Unknown",
-                            "Nothing is known of the engine on " + Verdict.some(untold) + '.');
+                    ? new Verdict(Level.FAILURE, "No", "corosync is not running on any node.")
+                    : new Verdict(Level.UNKNOWN, "Unknown", "No data from corosync on " + Verdict.some(untold) + '.');
         }
         if (!ring.quorate()) {
             return new Verdict(
                     Level.FAILURE,
                     untold.isEmpty() ? "No" : "No, not here",
-                    votes(ring) + (untold.isEmpty() ? "" : " Nothing is known of " + Verdict.some(untold) + '.'));
+                    votes(ring) + (untold.isEmpty() ? "" : " No data from " + Verdict.some(untold) + '.'));
         }
         List<String> rivals = facts.nodes().stream()
                 .filter(node -> isRival(node.facts().ring(), ring))
@@ -43,8 +41,8 @@ final class QuorumQuestion {
         if (!rivals.isEmpty()) {
             return new Verdict(
                     Level.FAILURE,
-                    "Split: two parts are",
-                    "Quorum is also claimed by " + Verdict.some(rivals) + ". Both parts may write.");
+                    "Split brain",
+                    "Quorum is also claimed by " + Verdict.some(rivals) + ". Both partitions can write.");
         }
         return facts.own().facts().isQuorate()
                 ? new Verdict(Level.OK, "Yes", votes(ring))

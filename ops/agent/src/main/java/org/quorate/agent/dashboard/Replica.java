@@ -8,13 +8,13 @@ import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Tree;
 
 /**
- * One node's copy of the cluster file system. A number that is not known is -1.
+ * The state of one node's copy of the cluster file system. An unknown number is -1.
  *
- * @param groups in how many of the file system's two groups the ring that counts has the node
- * @param confVersion of the corosync.conf in the tree
+ * @param groups how many of the two pmxcfs process groups the node is in, as seen by the main partition
+ * @param confVersion the config_version of /etc/pve/corosync.conf
  */
 record Replica(String node, NodeCard.Part mount, long groups, long confVersion, long databaseBytes, long journalBytes) {
-    /** None in a cluster without the file system. */
+    /** Returns the state of each node's copy. The list is empty in a cluster without pmxcfs. */
     static List<Replica> all(ClusterFacts facts, List<NodeCard> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.parts().stream()

@@ -9,13 +9,14 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Ring;
 
 /**
- * How the token comes to one node. A number that is not known is -1.
+ * The token statistics of one node. An unknown number is -1.
  *
- * @param rotationMs mean of the last rotations
- * @param longestWaitMs for the token or for a processor, within a day; 0 if none was long enough to be noted
- * @param resent messages, since the engine's start
- * @param lost tokens, since then
- * @param means of ten minutes each within a day, in ms, the oldest first
+ * @param rotationMs the mean time of the most recent rotations
+ * @param longestWaitMs the longest wait for the token or for a CPU in the last day; 0 if none was long enough to be
+ *     logged
+ * @param resent the messages retransmitted since corosync started
+ * @param lost the tokens lost since corosync started
+ * @param means the mean rotation time for each ten minutes of the last day, in ms, oldest first
  */
 record TokenTimes(
         String node, long timeoutMs, long rotationMs, long longestWaitMs, long resent, long lost, List<Long> means) {

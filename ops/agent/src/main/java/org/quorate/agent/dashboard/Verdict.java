@@ -4,9 +4,9 @@ import java.util.List;
 import org.quorate.diagnosis.fact.Words;
 
 /**
- * The answer to one of the five questions.
+ * The content of one of the five summary tiles.
  *
- * @param atMs of what it tells, since 1970; 0 if it is about now
+ * @param atMs the time of the event that it describes, in ms since the epoch; 0 if it describes the present
  */
 record Verdict(Level level, String headline, String detail, long atMs) {
     private static final int MOST_NAMED = 3;
@@ -15,7 +15,7 @@ record Verdict(Level level, String headline, String detail, long atMs) {
         this(level, headline, detail, 0);
     }
 
-    /** Such as {@code a, b and 5 more}: an answer has room for few. */
+    /** Formats a list briefly enough for a tile, for example as {@code a, b and 5 more}. */
     static String some(List<String> things) {
         return things.size() <= MOST_NAMED
                 ? Words.all(things)

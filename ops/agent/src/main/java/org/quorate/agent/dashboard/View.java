@@ -15,11 +15,12 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.history.Story;
 
 /**
- * All that the page shows of one survey. It is between the page and its service alone, and may change with them.
+ * Everything that the page shows for one collection of facts. The format is private to the page and this service, and
+ * may change with them.
  *
- * @param node that has asked
- * @param nowMs by that node's clock, since 1970, as all times here
- * @param story the newest first, as the log
+ * @param node the node that collected the facts
+ * @param nowMs the time by that node's clock, in ms since the epoch, like all times here
+ * @param story the timeline, newest first, like the log
  */
 record View(
         String cluster,
@@ -40,7 +41,7 @@ record View(
     private static final int MOST_NAMES = 4;
     private static final int MOST_LINES_OF_A_NODE = 40;
 
-    /** A finding, with what the manual says of its code. */
+    /** A finding with the explanation of its code. */
     record Diagnosis(
             String code,
             Level level,
@@ -50,10 +51,10 @@ record View(
             String command,
             String explanation) {}
 
-    /** Of the time line. */
+    /** An entry of the timeline. */
     record Moment(long atMs, Level level, List<Long> nodes, String text) {}
 
-    /** Of an engine's log. */
+    /** A line of a node's corosync log. */
     record Line(long atMs, String node, String level, String text) {}
 
     static View of(ClusterFacts facts) {
@@ -91,7 +92,9 @@ record View(
                         .toList());
     }
 
-    /** A long list of names would push what has happened off the first screen. */
+    /**
+     * Replaces a long list of node names with their number, so that the event itself stays visible on the first screen.
+     */
     private static Story.Entry brief(Story.Entry entry, ClusterFacts facts) {
         List<String> names = entry.nodes().stream()
                 .flatMap(id -> facts.answer(id).stream())

@@ -1,4 +1,4 @@
-/** The page that shows a cluster, and what it shows. All judging is done here; the browser only draws. */
+/** The dashboard and the data that it shows. All evaluation happens here; the browser only renders the result. */
 @NullMarked
 package org.quorate.agent.dashboard;
 

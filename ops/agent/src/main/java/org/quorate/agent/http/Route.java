@@ -22,7 +22,11 @@ public record Route(List<String> methods, PathTemplate path, boolean isFallback,
     /** Sends the response. The router closes the exchange afterwards. */
     @FunctionalInterface
     public interface Handler {
-        /** @param segments the values of the named segments of the path */
+        /**
+         * Handles a request.
+         *
+         * @param segments the values of the named segments of the path
+         */
         void handle(HttpExchange exchange, Map<String, String> segments) throws IOException;
     }
 

@@ -11,21 +11,27 @@ import org.quorate.diagnosis.fact.Event;
 import org.quorate.diagnosis.fact.NodeFacts;
 
 /**
- * Counts each event of the node's history once, so that nothing goes down when the history forgets. What is older than the first scrape
- * is left out: after a restart Prometheus would take it for new.
+ * Counts each event in the node's event log once, so that the counters do not decrease when old events are dropped from
+ * the log. Events from before the first scrape are skipped, because after a restart Prometheus would count them as new.
  */
 final class EventCounters {
-    /** Beyond so many, the oldest are told from new ones by their time. */
+    /** The number of counted events that are remembered. Older ones are recognized by their time. */
     private static final int REMEMBERED = 2000;
 
     private static final Set<Event.Kind> KINDS = EnumSet.of(Event.Kind.RING, Event.Kind.TOKEN_LATE, Event.Kind.STALLED);
     private static final List<String> CAUSES =
             List.of("start", "join", "leave", "gone", "silent", "token-timeout", "failure", "other");
 
-    /** Without the cause, which is read from the lines before, and may change when those are forgotten. */
+    /**
+     * Identifies an event. The cause is left out, because it is derived from earlier log lines and may change when
+     * those are dropped.
+     */
     private record Identity(long atMs, Event.Kind kind, String text) {}
 
-    /** Not just the time of the last, for the clock may be set back. */
+    /**
+     * The events that have been counted. The time of the last one would not be enough, because the clock may be set
+     * back.
+     */
     private final SequencedSet<Identity> counted = new LinkedHashSet<>();
 
     private final Map<String, Long> rings = new TreeMap<>();

@@ -21,7 +21,7 @@ enum Format {
         return contentType;
     }
 
-    /** OpenMetrics only for who names it, and likes plain text no better. */
+    /** Chooses OpenMetrics only if the Accept header names it and does not prefer plain text. */
     static Format accepted(String accept) {
         double open = quality(accept, "application/openmetrics-text");
         return open > 0 && open >= quality(accept, "text/plain") ? OPEN_METRICS : PROMETHEUS;

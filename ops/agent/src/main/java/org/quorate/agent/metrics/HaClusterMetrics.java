@@ -5,7 +5,9 @@ import java.util.TreeMap;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.Ring;
 
-/** What ha_cluster_exporter makes of the output of corosync-quorumtool and corosync-cfgtool. */
+/**
+ * Produces the metrics that ha_cluster_exporter derives from the output of corosync-quorumtool and corosync-cfgtool.
+ */
 final class HaClusterMetrics {
     private static final String COLLECTOR = "corosync";
 
@@ -35,7 +37,7 @@ final class HaClusterMetrics {
             long cast = votes.flags().contains("device_cast_vote") ? votes.ofDevice() : 0;
             samples.add(Metric.HA_CLUSTER_COROSYNC_MEMBER_VOTES, cast, false, "Qdevice", 0);
         }
-        // it looks for the word FAULTY, which no link of knet ever has
+        // The exporter looks for the word FAULTY, which is never printed for a knet link.
         samples.add(Metric.HA_CLUSTER_COROSYNC_RING_ERRORS, 0);
     }
 }

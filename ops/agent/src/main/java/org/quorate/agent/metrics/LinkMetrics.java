@@ -6,7 +6,7 @@ import org.quorate.diagnosis.fact.Echo;
 import org.quorate.diagnosis.fact.Link;
 import org.quorate.diagnosis.fact.NodeFacts;
 
-/** Each link to each peer, as knet sees it and as the kernels do. */
+/** Produces the metrics of each link to each peer, from knet's statistics and from ICMP pings. */
 final class LinkMetrics {
     private LinkMetrics() {}
 
@@ -17,7 +17,7 @@ final class LinkMetrics {
             samples.add(Metric.QUORATE_LINK_DOWNS_TOTAL, link.downCount(), labels);
             samples.add(Metric.QUORATE_LINK_PINGS_SENT_TOTAL, link.pingsSent(), labels);
             samples.add(Metric.QUORATE_LINK_PONGS_RECEIVED_TOTAL, link.pongsReceived(), labels);
-            // knet keeps the last values of a link that is down
+            // knet keeps the last values of a link that is down, so they are skipped.
             if (link.connected() && link.latencyUs() > 0) {
                 samples.addMicros(Metric.QUORATE_LINK_LATENCY_SECONDS, link.latencyUs(), labels);
             }

@@ -12,7 +12,7 @@ import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Tree;
 
-/** What is around the ring: configuration, the cluster file system, disks and processes. */
+/** Produces the metrics of the configuration, the cluster file system, the disks and the processes. */
 final class MachineMetrics {
     private static final int KIB = 1024;
 

@@ -13,14 +13,21 @@ import org.quorate.agent.http.Route;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.management.Refusal;
 
-/** Answers a scrape. It counts events from its first one on, so a process has one handler for all its listeners. */
+/**
+ * Answers Prometheus scrapes. It counts events from its first scrape onwards, so all listeners of a process must share
+ * one handler.
+ */
 public final class MetricsHandler {
     public static final String PATH = "/metrics";
 
     private final Supplier<NodeFacts> facts;
     private final EventCounters events = new EventCounters();
 
-    /** @param facts asked once for each scrape */
+    /**
+     * Creates a handler.
+     *
+     * @param facts called once for each scrape
+     */
     public MetricsHandler(Supplier<NodeFacts> facts) {
         this.facts = facts;
     }

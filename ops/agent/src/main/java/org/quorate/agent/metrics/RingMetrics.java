@@ -10,7 +10,7 @@ import org.quorate.diagnosis.fact.Program;
 import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Settings;
 
-/** Members, votes, the token and the engine's counters. */
+/** Produces the metrics of the membership, the votes, the token and corosync's counters. */
 final class RingMetrics {
     private static final String SRP = "stats.srp.";
     private static final String REJECTED = "stats.knet.rejected.";
@@ -30,7 +30,7 @@ final class RingMetrics {
 
     private RingMetrics() {}
 
-    /** As in the node list; the id for a node that it lacks. */
+    /** Returns a node's name from the node list, or its id if it is not listed. */
     static String name(NodeFacts node, long id) {
         return node.settings().node(id).map(Settings.Listed::name).orElse(Long.toString(id));
     }
@@ -47,7 +47,8 @@ final class RingMetrics {
         if (token > 0) {
             samples.addMillis(Metric.QUORATE_TOKEN_TIMEOUT_SECONDS, token);
         }
-        // Quorate has a key only for reasons that occurred, and increase() misses a series that begins with 1
+        // Report 0 for every reason. Quorate has keys only for reasons that have occurred, and increase() misses a
+        // series that starts at 1.
         if (node.program(Program.ENGINE).filter(Program::isQuorate).isPresent()) {
             REASONS.forEach(reason -> samples.add(Metric.QUORATE_PACKETS_REJECTED_TOTAL, 0, reason));
         }

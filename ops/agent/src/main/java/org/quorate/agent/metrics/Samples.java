@@ -6,9 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** The values of one scrape, and their text. Label values are given in the order of {@link Metric#labels}. */
+/** Collects and formats the values of one scrape. Label values are given in the order of {@link Metric#labels}. */
 final class Samples {
-    /** By the text of the labels, and the first value counts: Prometheus refuses a series that comes twice. */
+    /**
+     * The values of each metric, by their formatted labels. The first value wins, because Prometheus rejects duplicate
+     * series.
+     */
     private final Map<Metric, Map<String, BigDecimal>> values = new EnumMap<>(Metric.class);
 
     void add(Metric metric, long value, Object... labels) {
@@ -19,12 +22,12 @@ final class Samples {
         add(metric, value ? 1 : 0, labels);
     }
 
-    /** As seconds. */
+    /** Adds a value in milliseconds, converted to seconds. */
     void addMillis(Metric metric, long millis, Object... labels) {
         add(metric, BigDecimal.valueOf(millis, 3), labels);
     }
 
-    /** As seconds. */
+    /** Adds a value in microseconds, converted to seconds. */
     void addMicros(Metric metric, long micros, Object... labels) {
         add(metric, BigDecimal.valueOf(micros, 6), labels);
     }

@@ -1,4 +1,4 @@
-/** What a node knows of itself, for Prometheus (docs/reference/metrics.md). */
+/** Exports a node's state as Prometheus metrics (docs/reference/metrics.md). */
 @NullMarked
 package org.quorate.agent.metrics;
 

@@ -1,15 +1,15 @@
-// An act in three steps: ask for its plan, show that, and send its seal back when the operator confirms (Acts.java).
+// Runs an action in three steps: requests its plan, shows the plan, and sends its seal back when the operator confirms.
 import {byId, hint, html} from './dom.js';
 import {isLoggedIn, logIn, post} from './login.js';
 
 const dialog = byId('act');
 const confirmation = byId('act-confirm');
-// What the button would send.
+// The request that the confirm button sends.
 let pending;
-// Of the latest request; the answer to an earlier one must not replace a plan that is being read.
+// The number of the latest request. The response to an earlier one must not replace the plan that the operator is reading.
 let turn = 0;
 
-function tell(state, ...content) {
+function showDialog(state, ...content) {
   dialog.dataset.state = state;
   confirmation.hidden = state !== 'plan';
   byId('act-text').replaceChildren(html('div', {}, content));
@@ -20,21 +20,21 @@ function tell(state, ...content) {
 }
 
 const refusal = failure => html('p', {class: 'refusal'},
-  failure.status ? failure.message : 'The node has not answered. Its journal tells whether something was done.');
+  failure.status ? failure.message : 'The node did not answer. Its systemd journal shows whether the action was performed.');
 
 const list = lines => html('ul', {}, lines.map(line => html('li', {}, line)));
 
 async function plan(path, parameters) {
   const own = ++turn;
-  tell('waiting', hint('Looking at the cluster…'));
+  showDialog('waiting', hint('Checking the cluster…'));
   try {
     const {command, effects, undo, question, seal} = await post(path, parameters);
     if (own === turn && dialog.open) {
       pending = {path, parameters: {...parameters, seal, yes: question ? 1 : 0}};
-      tell('plan',
+      showDialog('plan',
         html('h3', {}, 'What will happen'), list(effects),
         html('h3', {}, 'How to undo it'), html('p', {}, undo),
-        html('h3', {}, 'The same in a shell'), html('p', {}, html('code', {}, command)),
+        html('h3', {}, 'Equivalent shell command'), html('p', {}, html('code', {}, command)),
         question && html('div', {class: 'danger'}, html('p', {}, question),
           html('label', {}, html('input', {type: 'checkbox', required: ''}), ' Yes')));
     }
@@ -43,7 +43,7 @@ async function plan(path, parameters) {
       dialog.close();
       await logIn() && await plan(path, parameters);
     } else if (own === turn) {
-      tell('refused', refusal(failure));
+      showDialog('refused', refusal(failure));
     }
   }
 }
@@ -60,10 +60,10 @@ for (const form of document.querySelectorAll('[data-act]')) {
 
 dialog.querySelector('form').addEventListener('submit', async event => {
   event.preventDefault();
-  tell('waiting', hint('Under way. It goes on if you close this.'));
+  showDialog('waiting', hint('In progress. The action continues if you close this dialog.'));
   try {
-    tell('done', html('h3', {}, 'Done'), list((await post(pending.path, pending.parameters)).lines));
+    showDialog('done', html('h3', {}, 'Done'), list((await post(pending.path, pending.parameters)).lines));
   } catch (failure) {
-    tell('refused', refusal(failure));
+    showDialog('refused', refusal(failure));
   }
 });

@@ -1,4 +1,4 @@
-// Small drawings. Each repeats what stands beside it in words, so screen readers skip them.
+// Draws small charts. Each one repeats the text next to it, so they are hidden from screen readers.
 import {SIGNS, html, svg} from './dom.js';
 import {ago} from './words.js';
 
@@ -16,7 +16,7 @@ export function sparkline(values) {
   return drawing('sparkline', 22, svg('polyline', {points: points.join(' ')}));
 }
 
-// Votes that are cast come first, so that the bar either passes the line of quorum or does not.
+// Votes that are cast come first, so that the bar shows whether they reach the quorum line.
 export function voteBar({voters, quorum, expected}) {
   const all = Math.max(1, expected, voters.reduce((sum, voter) => sum + voter.votes, 0));
   const line = percent(quorum / all);
@@ -33,7 +33,7 @@ export function voteBar({voters, quorum, expected}) {
 
 const SPANS = [5, 15, 60, 360, 1440, 10080].map(minutes => minutes * 60000);
 
-// A lane for each node, and one for what concerns most of them.
+// Draws a lane for each node, and one for the events that affect most nodes.
 export function lanes(story, nodes, nowMs) {
   const span = SPANS.find(each => each > nowMs - story.at(-1).atMs) ?? SPANS.at(-1);
   const shown = story.filter(moment => nowMs - moment.atMs < span).reverse();

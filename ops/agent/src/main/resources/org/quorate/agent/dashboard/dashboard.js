@@ -1,4 +1,4 @@
-// Keeps the page up to date from the stream of views, and says so when it is not.
+// Keeps the page up to date from the event stream, and shows a warning when the data is stale.
 import {SIGNS, byId, show} from './dom.js';
 import {clock} from './words.js';
 import * as panels from './panels.js';
@@ -7,7 +7,7 @@ import './acts.js';
 
 const QUESTIONS = ['quorate', 'members', 'links', 'changed', 'next'];
 const SECTIONS = ['findings', 'nodes', 'matrix', 'story', 'token', 'votes', 'files'];
-// Two surveys that take all their time, with their pauses.
+// The stream counts as dead after this time, which allows for two of the slowest possible updates and their pauses.
 const SILENCE_MS = 13000;
 const RETRY_MS = 2000;
 
@@ -36,22 +36,22 @@ function showView(next) {
   setState('live', 'Live');
   document.title = `${SIGNS[view.status]} ${view.cluster || view.node} · Quorate`;
   show(byId('cluster'), view.cluster || 'No cluster');
-  show(byId('seen-from'), `as ${view.node} sees it`);
+  show(byId('seen-from'), `as seen from ${view.node}`);
   QUESTIONS.forEach(id => showAnswer(id, view.answers[id]));
   SECTIONS.forEach(id => show(byId(id), panels[id](view)));
   showLog();
   byId('details').hidden = false;
 }
 
-// What was true a minute ago is not passed off as the present.
+// Marks the page as stale, so that old data is not mistaken for the current state.
 function showUnknown(state, word, why = '') {
-  const since = view && why ? ` What stands below is from ${clock(receivedMs, Date.now())}.` : '';
+  const since = view && why ? ` The data below is from ${clock(receivedMs, Date.now())}.` : '';
   setState(state, word, why + since);
   document.title = `${SIGNS.unknown} ${view?.cluster ?? ''} · Quorate`;
   QUESTIONS.forEach(id => showAnswer(id, {level: 'unknown', headline: 'Unknown', detail: view ? `Last seen: ${view.answers[id].headline}` : ''}));
 }
 
-// By fetch, for an EventSource tells no status. Returns when the node ends the stream in order, as it does every few minutes.
+// Reads the stream until the node ends it, which happens every few minutes. It uses fetch, because EventSource hides the HTTP status.
 async function read(response, heard) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
@@ -100,7 +100,7 @@ async function follow() {
   setTimeout(() => connection === own && follow(), pauseMs);
 }
 
-// A tab that nobody sees asks for no surveys.
+// Disconnects while the tab is hidden, so that the node does not collect data for nobody.
 function followWhileSeen() {
   if (document.hidden) {
     connection?.abort();

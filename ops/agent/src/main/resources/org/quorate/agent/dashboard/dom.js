@@ -1,4 +1,4 @@
-// Makes elements. What comes from nodes is only ever text or the value of an attribute; the page's policy forbids parsing markup.
+// Creates DOM elements. Data from nodes only ever becomes text or an attribute value; the content security policy forbids parsing markup.
 
 export const byId = id => document.getElementById(id);
 
@@ -10,7 +10,7 @@ function filled(element, attributes, children) {
   return element;
 }
 
-// So that `condition && element` can stand among children.
+// Drops empty children, so that `condition && element` can be used as a child.
 const present = children => children.flat(Infinity).filter(child => child || child === 0);
 
 export const html = (tag, attributes, ...children) => filled(document.createElement(tag), attributes, children);
@@ -18,7 +18,7 @@ export const html = (tag, attributes, ...children) => filled(document.createElem
 export const svg = (tag, attributes, ...children) =>
   filled(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
 
-// Changes only what differs, so that focus, selection, scrolling and opened details outlast an update.
+// Changes only what differs, so that focus, selection, scrolling and opened details survive an update.
 export function show(target, ...children) {
   patchChildren(target, html('div', {}, children));
 }
@@ -66,14 +66,14 @@ function patch(old, fresh) {
   patchChildren(old, fresh);
 }
 
-// Each level has a shape and a word beside its colour.
+// Each level has a symbol and a label in addition to its color.
 export const SIGNS = {ok: '✓', note: 'i', unknown: '?', warning: '!', failure: '✕'};
 
 export const mark = level => html('span', {class: 'mark', 'data-level': level, role: 'img', 'aria-label': level}, SIGNS[level]);
 
 export const hint = (...text) => html('p', {class: 'hint'}, text);
 
-// A box that scrolls by itself, also by the keyboard, so that the page never does sideways.
+// Creates a box that scrolls on its own, also by keyboard, so that the page never scrolls sideways.
 export const scroller = (label, content, kind = '') =>
   html('div', {class: `scroller ${kind}`, tabindex: 0, role: 'group', 'aria-label': label}, content);
 
@@ -85,7 +85,7 @@ export const table = (label, heads, rows) => scroller(label, html('table', {},
 export const command = text => text && html('div', {class: 'command'},
   html('code', {}, text), html('button', {type: 'button', 'data-copy': ''}, 'Copy'));
 
-// Browsers have the clipboard only for HTTPS and localhost; elsewhere the command is selected.
+// Browsers allow clipboard access only on HTTPS and localhost. Elsewhere the command is selected.
 document.addEventListener('click', async ({target}) => {
   if (target.matches('[data-copy]')) {
     const code = target.previousElementSibling;

@@ -1,4 +1,4 @@
-// Root's login. The ticket is a cookie, as with Proxmox; the token that changes need stays in this tab.
+// Logs root in and out. The ticket is stored in a cookie, as in Proxmox VE. The CSRF token, which changes need, stays in this tab.
 import {byId} from './dom.js';
 
 const TOKEN = 'CSRFPreventionToken';
@@ -8,7 +8,7 @@ const form = dialog.querySelector('form');
 
 export const isLoggedIn = () => sessionStorage.getItem(TOKEN) !== null;
 
-// The data of the answer. A refusal is thrown, with its status.
+// Sends a POST request and returns the data of the response. An error response is thrown, with its HTTP status.
 export async function post(path, parameters) {
   const response = await fetch(`api2/json${path}`, {
     method: 'POST', headers: {[TOKEN]: sessionStorage.getItem(TOKEN) ?? ''}, body: new URLSearchParams(parameters),
@@ -21,7 +21,7 @@ export async function post(path, parameters) {
   return data;
 }
 
-// Resolves to whether it has succeeded.
+// Shows the login dialog, and resolves to whether the login succeeded.
 export function logIn() {
   byId('login-failure').textContent = '';
   dialog.returnValue = '';

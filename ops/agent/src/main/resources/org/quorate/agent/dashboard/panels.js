@@ -1,4 +1,4 @@
-// The sections of the page. Each makes its content from a view (View.java).
+// Renders the sections of the page from the view model that the server sends.
 import {command, hint, html, mark, scroller, table} from './dom.js';
 import {ago, bytes, clock, duration, known, millis} from './words.js';
 import {lanes, meter, sparkline, voteBar} from './charts.js';
@@ -9,10 +9,10 @@ export function answer({level, headline, detail, atMs}, nowMs) {
 }
 
 export const findings = view => [
-  view.status === 'ok' && html('p', {class: 'well'}, mark('ok'), 'The doctor finds nothing wrong.'),
+  view.status === 'ok' && html('p', {class: 'well'}, mark('ok'), 'No problems found.'),
   view.findings.map(finding),
   view.unknown.length > 0 && html('article', {class: 'finding', 'data-level': 'unknown', 'data-key': 'unknown'},
-    mark('unknown'), html('h3', {}, 'Not known'), html('ul', {}, view.unknown.map(text => html('li', {}, text)))),
+    mark('unknown'), html('h3', {}, 'Could not be checked'), html('ul', {}, view.unknown.map(text => html('li', {}, text)))),
 ];
 
 function finding({code, level, headline, evidence, advice, command: remedy, explanation}) {
@@ -31,7 +31,7 @@ const RANKS = ['failure', 'warning', 'unknown', 'ok'];
 
 export const nodes = view => view.nodes.length === 0 ? hint('No node list is known.') : html('div', {class: 'nodes'},
   [...view.nodes].sort((one, other) => RANKS.indexOf(one.level) - RANKS.indexOf(other.level)).map(node =>
-    html('article', {class: node.problem ? 'node ailing' : 'node', 'data-level': node.level, 'data-node': node.id, 'data-key': node.id},
+    html('article', {class: node.problem ? 'node degraded' : 'node', 'data-level': node.level, 'data-node': node.id, 'data-key': node.id},
       html('div', {},
         html('h3', {}, mark(node.level), html('span', {}, node.name), html('small', {}, `node ${node.id} · ${node.address}`)),
         html('ol', {}, node.parts.map(part =>
@@ -43,7 +43,7 @@ const LINK_LEVELS = {UP: 'ok', SLOW: 'warning', LOSSY: 'warning', DOWN: 'failure
 
 export const matrix = view => view.links.length === 0 ? hint('No links are known.') : [
   html('div', {class: 'matrices'}, view.links.map(link => linkTable(link, view.nodes))),
-  hint('Round trip in ms and loss, as the node of the row sees the node of the column. ? is not known.'),
+  hint('Round-trip time in ms and packet loss, from the node in the row to the node in the column. ? means no data.'),
 ];
 
 function linkTable({link, rows}, members) {
@@ -65,43 +65,43 @@ function linkCell({state, latencyUs, lossPercent, mtu, downCount}, pair, isCrowd
     return html('td', {...level, title: `${pair}: ${state.toLowerCase()}`}, state === 'DOWN' ? 'down' : '?');
   }
   const loss = lossPercent < 0 ? 'loss ?' : `${lossPercent}% lost`;
-  const title = `${pair}: ${millis(latencyUs)} ms, ${loss}, data MTU ${mtu}, down ${downCount} times since the start`;
+  const title = `${pair}: ${millis(latencyUs)} ms, ${loss}, data MTU ${mtu}, down ${downCount} times since corosync started`;
   const remark = state === 'SLOW' ? 'slow' : isCrowded ? lossPercent > 0 && `${lossPercent}%` : loss;
   return html('td', {...level, title}, millis(latencyUs), !isCrowded && ' ms', remark && html('small', {}, remark));
 }
 
-export const story = view => view.story.length === 0 ? hint('No node has a record of events.') : [
+export const story = view => view.story.length === 0 ? hint('No node has recorded any events.') : [
   lanes(view.story, view.nodes, view.nowMs),
-  scroller('Events, the newest first', html('ol', {class: 'story'}, view.story.map(moment =>
+  scroller('Events, newest first', html('ol', {class: 'story'}, view.story.map(moment =>
     html('li', {'data-key': moment.atMs + moment.text}, mark(moment.level),
       html('time', {}, clock(moment.atMs, view.nowMs), html('small', {}, ago(moment.atMs, view.nowMs))),
       html('span', {}, moment.text)))), 'tall'),
 ];
 
 export const token = view => [
-  table('Token times', ['Node', 'Rotation', 'Rotation, last day', 'Longest wait, last day', 'Timeout', 'Tokens lost', 'Messages resent'],
+  table('Token times', ['Node', 'Rotation', 'Rotation, last day', 'Longest wait, last day', 'Timeout', 'Tokens lost', 'Retransmits'],
     view.token.map(times => [
       times.node,
       known(times.rotationMs, duration),
-      times.means.length > 1 ? [sparkline(times.means), ` up to ${duration(Math.max(...times.means))}`] : 'no record',
+      times.means.length > 1 ? [sparkline(times.means), ` up to ${duration(Math.max(...times.means))}`] : 'no data',
       known(times.longestWaitMs, wait => [
-        meter(wait / Math.max(1, times.timeoutMs), wait >= times.timeoutMs ? 'failure' : 'warning'), ' ', wait ? `${wait} ms` : 'none noted']),
+        meter(wait / Math.max(1, times.timeoutMs), wait >= times.timeoutMs ? 'failure' : 'warning'), ' ', wait ? `${wait} ms` : 'none logged']),
       known(times.timeoutMs, ms => `${ms} ms`),
       known(times.lost),
       known(times.resent),
     ])),
-  hint('An idle ring holds the token back, so a long rotation alone is no fault. A wait that reaches the timeout forms the ring anew.'),
+  hint('An idle cluster holds the token, so a long rotation alone is not a fault. A wait that reaches the timeout causes a membership change.'),
 ];
 
-export const votes = ({votes: ballot}) => !ballot ? hint('Unknown: no engine tells of votes.') : [
+export const votes = ({votes: ballot}) => !ballot ? hint('Unknown: no node reports its votes.') : [
   voteBar(ballot),
   hint(`${ballot.total} of ${ballot.expected} expected votes are present.`, ballot.options.length > 0 && ` Options: ${ballot.options.join(', ')}.`),
   table('Votes', ['Voter', 'Votes', 'State'],
     ballot.voters.map(voter => [voter.name, voter.votes, [mark(voter.cast ? 'ok' : 'failure'), ' ', voter.state]])),
 ];
 
-export const files = view => view.files.length === 0 ? hint('No node tells of a cluster file system.') : [
-  table('Copies of the file system', ['Node', 'Mount', 'Groups', 'Version', 'Data base', 'Journal'], view.files.map(copy => [
+export const files = view => view.files.length === 0 ? hint('No node reports a cluster file system.') : [
+  table('Copies of the file system', ['Node', 'Mount', 'Groups', 'Version', 'Database', 'Write-ahead log'], view.files.map(copy => [
     copy.node,
     [mark(copy.mount.level), ' ', copy.mount.state],
     known(copy.groups, count => `${count} of 2`),
@@ -109,7 +109,7 @@ export const files = view => view.files.length === 0 ? hint('No node tells of a 
     known(copy.databaseBytes, bytes),
     known(copy.journalBytes, bytes),
   ])),
-  hint('A copy is kept equal while it is in both groups. The version is that of its corosync.conf.'),
+  hint('A copy is replicated while its node is in both pmxcfs process groups. Version is the config_version of its corosync.conf.'),
 ];
 
 const LOG_LEVELS = {warning: 'warning', error: 'failure', err: 'failure', crit: 'failure', alert: 'failure', emerg: 'failure'};
@@ -117,8 +117,8 @@ const LOG_LEVELS = {warning: 'warning', error: 'failure', err: 'failure', crit: 
 export function log(view, filter) {
   const words = filter.toLowerCase().split(/\s+/);
   const lines = view.log.filter(line => words.every(word => `${line.node} ${line.level} ${line.text}`.toLowerCase().includes(word)));
-  return lines.length === 0 ? hint(view.log.length === 0 ? 'No node tells of its log.' : 'No line has that.') :
-    scroller('Log lines, the newest first', html('ol', {class: 'log'}, lines.map(line =>
+  return lines.length === 0 ? hint(view.log.length === 0 ? 'No node reports any log lines.' : 'No lines match the filter.') :
+    scroller('Log lines, newest first', html('ol', {class: 'log'}, lines.map(line =>
       html('li', {'data-level': LOG_LEVELS[line.level] ?? 'note', 'data-key': line.atMs + line.node + line.text},
         html('time', {}, clock(line.atMs, view.nowMs)), html('b', {}, line.node), html('i', {}, line.level), html('span', {}, line.text)))), 'tall');
 }

@@ -1,4 +1,4 @@
-// Numbers and times as people read them. A number below 0 is one that is not known.
+// Formats numbers and times for display. A negative number means that the value is unknown.
 
 export const known = (number, format = String) => number < 0 ? 'unknown' : format(number);
 
@@ -15,7 +15,7 @@ export const ago = (atMs, nowMs) => nowMs - atMs < 2000 ? 'just now' : `${durati
 const TIME = new Intl.DateTimeFormat('en-GB', {timeStyle: 'medium'});
 const DAY = new Intl.DateTimeFormat('en-GB', {day: 'numeric', month: 'short'});
 
-// In the viewer's zone; with the day if that is not today.
+// Formats a time in the viewer's time zone, with the date if it is not today.
 export const clock = (atMs, nowMs) => (DAY.format(atMs) === DAY.format(nowMs) ? '' : `${DAY.format(atMs)} `) + TIME.format(atMs);
 
 export const millis = us => us < 100 ? '<0.1' : (us / 1000).toFixed(us < 10000 ? 1 : 0);

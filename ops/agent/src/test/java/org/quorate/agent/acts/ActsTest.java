@@ -61,7 +61,10 @@ class ActsTest {
                 .isEqualTo("{\"lines\":[\"counted\"]}");
         assertThat(log)
                 .containsExactly(
-                        "act of " + WHO + ": count 2", "counted", "act of " + WHO + ": count 2 is done", "unlocked");
+                        "action by " + WHO + ": count 2",
+                        "counted",
+                        "action by " + WHO + ": count 2 is done",
+                        "unlocked");
         assertThat(confirmations).as("a question that was not shown").containsExactly(false);
     }
 
@@ -86,7 +89,7 @@ class ActsTest {
                         .has("lines"))
                 .isTrue();
         assertThat(confirmations).containsExactly(true);
-        assertThat(log).contains("act of " + WHO + ": count 2; said yes to: Are they off?");
+        assertThat(log).contains("action by " + WHO + ": count 2; confirmed: Are they off?");
     }
 
     @Test
@@ -94,16 +97,17 @@ class ActsTest {
         String seal = seal("9");
         assertThatThrownBy(() -> acts.answer(WHO, "count", Map.of("count", "9", "seal", seal)))
                 .hasMessage("too far");
-        assertThat(log).contains("act of " + WHO + ": count 9 has failed: too far");
+        assertThat(log).contains("action by " + WHO + ": count 9 has failed: too far");
     }
 
     @Test
     void maintenanceAsksOnlyIfQuorumIsAtStake() throws IOException {
         assertThat(maintenance(3, "begin").question()).isEmpty();
         assertThat(maintenance(3, "begin").effects())
-                .contains("The others keep quorum, with 2 votes where it needs 2. No further vote may be lost.");
+                .contains(
+                        "The other nodes keep quorum, with 2 votes; quorum needs 2. Losing one more vote would lose quorum.");
         assertThat(maintenance(2, "begin").question()).contains("has 1 vote, and quorum needs 2");
-        assertThatThrownBy(() -> maintenance(3, "end")).hasMessage("the engine of n1 runs already");
+        assertThatThrownBy(() -> maintenance(3, "end")).hasMessage("corosync on n1 is already running");
     }
 
     private static Plan maintenance(int present, String verb) throws IOException {

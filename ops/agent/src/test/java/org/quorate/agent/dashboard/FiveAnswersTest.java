@@ -31,7 +31,7 @@ class FiveAnswersTest {
         assertThat(text(answers.quorate())).isEqualTo("OK Yes | 5 of 5 votes; quorum needs 3.");
         assertThat(text(answers.members())).isEqualTo("OK All 5 nodes | n1, n2 and 3 more");
         assertThat(text(answers.links())).isEqualTo("OK None | 2 links between all nodes; round trips up to 0.3 ms.");
-        assertThat(text(answers.next())).isEqualTo("OK Nothing in sight | Quorum outlasts the loss of any 2 nodes.");
+        assertThat(text(answers.next())).isEqualTo("OK No known risk | Quorum survives the loss of any 2 nodes.");
     }
 
     @Test
@@ -39,9 +39,9 @@ class FiveAnswersTest {
         Scene scene = new Scene(3);
         scene.withoutEngine.add(3L);
         FiveAnswers answers = answers(scene);
-        assertThat(text(answers.members())).isEqualTo("FAILURE 2 of 3 nodes | n3 is out: the engine does not run.");
+        assertThat(text(answers.members())).isEqualTo("FAILURE 2 of 3 nodes | n3 is missing: corosync is not running.");
         assertThat(text(answers.links())).isEqualTo("FAILURE Links 0 and 1 to n3 are down |");
-        assertThat(text(answers.next())).startsWith("WARNING One more node lost means no quorum");
+        assertThat(text(answers.next())).startsWith("WARNING Losing one more node means no quorum");
     }
 
     @Test
@@ -65,8 +65,7 @@ class FiveAnswersTest {
     void linksBetweenNodesThatTellNothingAreNotCalledGood() {
         Scene scene = new Scene(3);
         scene.silent.addAll(List.of(2L, 3L));
-        assertThat(text(answers(scene).links()))
-                .isEqualTo("UNKNOWN None that is known | Of 2 of 6 connections neither end tells.");
+        assertThat(text(answers(scene).links())).isEqualTo("UNKNOWN None known | No data for 2 of 6 links.");
     }
 
     @Test
@@ -76,9 +75,9 @@ class FiveAnswersTest {
         assertThat(text(answers(scene).quorate())).startsWith("WARNING Yes, but not on n1");
         scene.silent.addAll(List.of(2L, 3L));
         assertThat(text(answers(scene).quorate()))
-                .isEqualTo("FAILURE No, not here | 1 of 3 votes; quorum needs 2. Nothing is known of n2 and n3.");
+                .isEqualTo("FAILURE No, not here | 1 of 3 votes; quorum needs 2. No data from n2 and n3.");
         assertThat(text(answers(scene).next()))
-                .isEqualTo("FAILURE Quorum is lost already | It comes back with 1 more vote.");
+                .isEqualTo("FAILURE Quorum is already lost | Regaining it needs 1 more vote.");
     }
 
     @Test
@@ -129,10 +128,9 @@ class FiveAnswersTest {
         scene.flags.add("device_registered");
         assertThat(answers(scene).next().level()).isEqualTo(Level.WARNING);
         assertThat(Objects.requireNonNull(Ballot.of(scene.facts())).voters().getLast())
-                .isEqualTo(new Ballot.Voter("QDevice", 1, false, "does not vote for this ring"));
+                .isEqualTo(new Ballot.Voter("QDevice", 1, false, "does not vote for this partition"));
         scene.flags.add("device_cast_vote");
-        assertThat(text(answers(scene).next()))
-                .isEqualTo("OK Nothing in sight | Quorum outlasts the loss of any 1 node.");
+        assertThat(text(answers(scene).next())).isEqualTo("OK No known risk | Quorum survives the loss of any 1 node.");
     }
 
     @Test
@@ -140,12 +138,12 @@ class FiveAnswersTest {
         Scene scene = new Scene(3);
         scene.mounts.put(2L, Tree.State.STALE);
         assertThat(text(answers(scene).members()))
-                .isEqualTo("WARNING All 3 nodes, 1 ailing | n2: the process behind /etc/pve is gone.");
+                .isEqualTo("WARNING All 3 nodes, 1 degraded | n2: /etc/pve is mounted, but pmxcfs has exited.");
         NodeCard alone = NodeCard.all(scene.facts(), WELL).get(1);
         assertThat(alone.parts())
                 .extracting(NodeCard.Part::level)
                 .containsExactly(Level.OK, Level.OK, Level.OK, Level.FAILURE);
-        assertThat(alone.step()).isEqualTo("Restart pve-cluster there.");
+        assertThat(alone.step()).isEqualTo("Restart pve-cluster on that node.");
 
         Finding cause = new Finding(
                 "QR-X-001",

@@ -20,16 +20,18 @@ import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Tree;
 
-/** A healthy cluster of nodes n1, n2 … with two links, to be damaged. n1 asks. */
+/**
+ * A healthy cluster of nodes n1, n2 and so on with two links, into which a test injects faults. n1 is the local node.
+ */
 final class Scene {
     final Set<Long> silent = new HashSet<>();
     final Set<Long> withoutEngine = new HashSet<>();
-    /** A ring of their own. */
+    /** The nodes that form a separate partition. */
     final Set<Long> cutOff = new HashSet<>();
 
     final Map<Long, Tree.State> mounts = new HashMap<>();
     final Map<Long, Long> votes = new HashMap<>();
-    /** By the smaller node, the larger and the link, how many of 50 echoes come back; -1 if the link is down. */
+    /** How many of 50 pings get a reply, by lower node id, higher node id and link; -1 if the link is down. */
     final Map<List<Long>, Integer> echoes = new HashMap<>();
 
     final List<String> flags = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.quorate.diagnosis.fact.Ring;
 import org.quorate.diagnosis.fact.Settings;
 import org.quorate.diagnosis.fact.Tree;
 
-/** Node 1 of three with two links, well until a test says otherwise. */
+/** The facts of node 1 of three, with two links. It is healthy until a test changes it. */
 final class ExampleNode {
     static final long NOW_MS = 1_800_000_000_000L;
 
@@ -46,7 +46,7 @@ final class ExampleNode {
         return new Event(NOW_MS + afterMs, kind, 0, -1, 1500, List.of(), List.of(), cause, "");
     }
 
-    /** The samples of a text, by name and labels. */
+    /** Parses a scrape, and returns its values by name and labels. */
     static Map<String, String> samples(String text) {
         Map<String, String> samples = new LinkedHashMap<>();
         text.lines()

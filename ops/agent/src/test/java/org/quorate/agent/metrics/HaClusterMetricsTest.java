@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against recordings of the real exporter beside a real corosync. */
+/** Compares the metrics with recordings of the real exporter on a real corosync. */
 class HaClusterMetricsTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/ha_cluster_exporter");
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The alert rules and the Grafana dashboard that the package has. */
+/** Tests the alert rules and the Grafana dashboard that the package ships. */
 class MonitoringFilesTest {
     private static final Path FILES = Path.of("../../packaging/files/usr/share/quorate/monitoring");
     private static final Path RULES = FILES.resolve("alerts.yml");
@@ -72,7 +72,11 @@ class MonitoringFilesTest {
                 .isEqualTo(found("alert: (\\w+)", RULES));
     }
 
-    /** @param changes series of a node that is well, each followed by its values */
+    /**
+     * Adds a case in which the alert must fire.
+     *
+     * @param changes the series that differ from a healthy node, each followed by its values
+     */
     private void fires(String alert, String... changes) {
         Map<String, String> series = new HashMap<>(well);
         for (int i = 0; i < changes.length; i += 2) {
@@ -84,7 +88,7 @@ class MonitoringFilesTest {
 
     @Test
     void eachTroubleFiresItsAlertAndNoOther() throws IOException, InterruptedException {
-        // promtool's time grows with the series
+        // Drop the series that no rule uses, because promtool's run time grows with their number.
         List<String> named = found("\\b(quorate_\\w+)", RULES);
         well.keySet().removeIf(series -> !named.contains(series.replaceFirst("\\{.*", "")));
         well.put("up", "1");

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Prometheus's own checker, as the judge of texts and rules. */
+/** Runs promtool, Prometheus's own checker, to validate scrapes and rules. */
 final class Promtool {
     private static final Path PROGRAM = Path.of("/usr/bin/promtool");
 

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Cases for {@code promtool test rules}: series with a value each minute, and the alerts that fire after half an hour. They run as
- * instances of one job, for promtool makes a data base for each of its tests.
+ * Builds cases for {@code promtool test rules}: series with one value per minute, and the alerts that fire after half
+ * an hour. The cases run as instances of one job, because promtool creates a database for each of its tests.
  */
 final class RuleTrials {
     private final ObjectNode file = new ObjectMapper().createObjectNode();
@@ -30,7 +30,11 @@ final class RuleTrials {
                 .putArray("exp_samples");
     }
 
-    /** @param series each with a constant, or with values in promtool's notation */
+    /**
+     * Adds a case.
+     *
+     * @param series each series with a constant, or with values in promtool's notation
+     */
     void add(String name, Map<String, String> series, String... firing) {
         String instance = "{instance=\"" + name + "\",";
         series.forEach((labelled, values) -> input.addObject()
