@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-cli</artifactId>
   <name>Quorate cli</name>
-  <description>One launcher, many commands.</description>
+  <description>The quorate and pvecm command lines.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
@@ -25,7 +25,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
-    <!-- not of the commands: so that applications find it beside the other jars -->
+    <!-- The commands do not use this. It is listed so that applications find it next to the other jars. -->
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-embedded</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>
@@ -54,7 +54,7 @@
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
             </configuration>
           </execution>
-          <!-- Bouncy Castle lies apart, because service binding would load its security provider into every process. -->
+          <!-- Bouncy Castle is kept apart, because service binding would load its security provider into every process. -->
           <execution>
             <id>dist-x509</id>
             <phase>package</phase>

@@ -1,4 +1,4 @@
-/** One launcher, many commands. */
+/** The {@code quorate} and {@code pvecm} command lines. */
 module org.quorate.cli {
     requires org.quorate.host;
     requires org.quorate.daemon;
@@ -21,7 +21,7 @@ module org.quorate.cli {
     requires org.quorate.qdevice.daemons;
     requires static transitive org.jspecify;
 
-    // picocli fills the annotated fields of the commands
+    // picocli sets the annotated fields of the commands by reflection.
     opens org.quorate.cli to
             info.picocli;
     opens org.quorate.cli.command to

@@ -18,16 +18,16 @@ import org.quorate.cli.pvecm.Verb;
 import picocli.CommandLine;
 
 /**
- * What man pages and completions are made of.
+ * The description of a command from which its man page and shell completions are generated.
  *
- * @param words by which it is called, the program first
- * @param next its options and sub-commands
+ * @param words the words that invoke it, starting with the program name
+ * @param next its options and subcommands
  */
 record CommandSummary(String words, String help, List<String> next) {
     private static final Set<String> OF_THE_SOURCE_TREE = Set.of("build", "train", "package");
     private static final Pattern OPTION = Pattern.compile("(?<=[\\s\\[,|])--?[a-zA-Z][\\w-]*");
 
-    /** A command of {@code quorate} with all below it. */
+    /** Returns the summaries of a {@code quorate} command and all its subcommands. */
     static List<CommandSummary> of(CommandLine command) {
         List<String> next = new ArrayList<>(command.getSubcommands().keySet());
         command.getCommandSpec().options().stream()
@@ -47,7 +47,10 @@ record CommandSummary(String words, String help, List<String> next) {
         return all;
     }
 
-    /** A compatible tool, which has no definition but its help. */
+    /**
+     * Returns the summary of a corosync-compatible tool. Its options are extracted from its help text, because it has
+     * no other definition.
+     */
     static List<CommandSummary> ofTool(String program, String tool) {
         PrintStream out = System.out;
         PrintStream err = System.err;

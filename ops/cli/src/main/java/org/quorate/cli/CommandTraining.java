@@ -27,8 +27,9 @@ import org.quorate.tools.corosync.QuorumTool;
 import org.quorate.tools.corosync.ToolEnvironment;
 
 /**
- * Runs the common commands in one process, for Java to record the archive that they start from. None of them changes anything. Without a
- * daemon the archive lacks what reads answers, so commands start slower.
+ * Runs the common commands in one process, so that the JVM can record the AOT cache from which they start. None of them
+ * changes anything. If no daemon is running, the cache lacks the classes that parse responses, so commands start more
+ * slowly.
  */
 public final class CommandTraining {
     private static final List<String> TOOLS = List.of(
@@ -47,8 +48,11 @@ public final class CommandTraining {
     private CommandTraining() {}
 
     /**
-     * @param arguments {@code --socket}, {@code --node} or {@code --dir}, none for the machine's daemon; {@code --tools} for an archive of
-     *     the compatible tools alone, since every start loads all classes of its archive
+     * Runs the commands.
+     *
+     * @param arguments {@code --socket}, {@code --node} or {@code --dir}, or none of them for the machine's daemon;
+     *     {@code --tools} records a cache for the corosync-compatible tools alone, because every start loads all
+     *     classes in its cache
      */
     public static void main(String[] arguments) throws CommandFailure {
         Main.prepareProcess();
@@ -64,7 +68,7 @@ public final class CommandTraining {
             words.addAll(options);
             Main.execute(words.toArray(String[]::new));
         }
-        // the way that tools take to corosync, whichever daemon this is
+        // Also exercise the libqb connection that the tools use with corosync, whichever daemon is running here.
         Target target = new Target();
         target.takeOptions(options);
         ToolEnvironment libqb = Target.environmentOf(target::connectLibqb);
@@ -74,7 +78,10 @@ public final class CommandTraining {
         System.out.flush();
     }
 
-    /** On the node beside the socket, if there is one: it has to be done in five seconds, most of which loading would take. */
+    /**
+     * Runs the doctor on the node whose socket was given, if there is one. The doctor aims to finish in five seconds,
+     * and without the cache, class loading would take most of that.
+     */
     private static void trainDoctor(List<String> options) {
         Path node = Path.of(options.isEmpty() ? "/" : options.getLast())
                 .toAbsolutePath()

@@ -48,28 +48,26 @@ import org.quorate.tools.corosync.ToolEnvironment;
 import org.quorate.tools.qdevice.QdeviceCommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The {@code quorate} command. */
 @Command(
         name = "quorate",
-        description = "Cluster engine, wire-compatible with corosync.",
+        description = "Cluster membership and quorum, wire-compatible with corosync.",
         footer = {
             "",
-            "Help of a command: quorate COMMAND --help, quorate help COMMAND",
-            "By their own names, with their exact options and output:",
-            "  quorumtool  cfgtool  cmapctl  cpgtool  keygen  notifyd  blackbox",
-            "  qdevice  qdevice-tool  qdevice-net-certutil  qnetd  qnetd-tool  qnetd-certutil",
-            "              also as symlinks corosync-quorumtool ...",
-            "  daemon      run the cluster daemon; options of corosync, 'quorate daemon --help'",
-            "  pmxcfs      run the cluster file system; options of pmxcfs, 'quorate pmxcfs --help'",
-            "  pvecm       make and change a cluster of real machines, 'quorate pvecm --help'",
+            "* Has the options and output of the corosync tool of that name, and is also",
+            "  installed under that name, for example as corosync-quorumtool.",
             "",
-            "First steps: quorate up, quorate status, quorate kill 3, quorate down",
-            "What is wrong: quorate doctor, quorate history",
-            "What happens if: quorate simulate --config /etc/corosync/corosync.conf --scenario FILE"
+            "Help for a command:  quorate COMMAND --help",
+            "First steps:         quorate up, quorate status, quorate kill 3, quorate down",
+            "Troubleshooting:     quorate doctor, quorate history",
+            "Try out a failure:   quorate simulate --config FILE --scenario FILE"
         })
 public final class Main implements Runnable, ToolCatalog {
-    /** What has a command line of its own; from daemon on they are the launcher's. */
+    /**
+     * The commands that parse their own command line. The launcher script dispatches those from {@code daemon} onwards.
+     */
     static final List<String> TOOLS = List.of(
             "quorumtool",
             "cfgtool",
@@ -124,7 +122,7 @@ public final class Main implements Runnable, ToolCatalog {
         int status = execute(OriginalWords.of(arguments));
         System.out.flush();
         if (arguments.length > 0 && isTool(arguments[0])) {
-            // they have no hooks, and an orderly exit first searches all jars for a logger
+            // The tools have no shutdown hooks, and a normal exit would first search all jars for a logger.
             System.err.flush();
             Runtime.getRuntime().halt(status);
         }
@@ -132,9 +130,9 @@ public final class Main implements Runnable, ToolCatalog {
     }
 
     static void prepareProcess() {
-        // libraries log to nobody here; that nobody is there need not be said
+        // Libraries have no logger here, so suppress SLF4J's warning about that.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
-        // names of files are bytes, whatever language the environment has
+        // File names are printed as their original bytes, regardless of the locale.
         System.setOut(printer(FileDescriptor.out));
         System.setErr(printer(FileDescriptor.err));
     }
@@ -204,9 +202,12 @@ public final class Main implements Runnable, ToolCatalog {
         };
     }
 
-    /** The compatible tools know nothing of our options: those that choose the daemon are taken out first. */
+    /**
+     * Runs a corosync-compatible tool. The tools do not know Quorate's options, so those that select the daemon are
+     * removed first.
+     */
     private static int tool(String name, List<String> arguments) throws CommandFailure {
-        // on another processor, while this thread connects
+        // Load the client's classes on another CPU while this thread connects.
         Thread.ofPlatform().daemon().start(ControlClient::prepare);
         Target target = new Target();
         List<String> rest = target.takeOptions(arguments);
@@ -225,7 +226,10 @@ public final class Main implements Runnable, ToolCatalog {
         return commandLine("");
     }
 
-    /** With the command of that name alone, if there is one: to read the options of all takes longer than most commands do. */
+    /**
+     * Builds the command line with only the named command, if it exists. Analyzing the options of all commands takes
+     * longer than most commands run.
+     */
     private static CommandLine commandLine(String name) {
         CommandLine line = new CommandLine(new Main());
         List<Class<?>> named = COMMANDS.stream()
@@ -247,7 +251,9 @@ public final class Main implements Runnable, ToolCatalog {
         HelpCommand.addOption(line);
         line.setParameterExceptionHandler((unusable, words) -> WrongUse.report(unusable));
         line.setUsageHelpAutoWidth(true);
-        // the options behind its node are the program's
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> CommandGroups.text());
+        // Options after the node id belong to the program that exec runs.
         Optional.ofNullable(line.getSubcommands().get("exec")).ifPresent(exec -> exec.setStopAtPositional(true));
         line.registerConverter(Path.class, ByteNames::path);
         return line;

@@ -11,7 +11,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.tools.qdevice.QdeviceCommands;
 
-/** Writes a man page and completions for bash, zsh and fish of each program that the package installs. */
+/** Generates the man page and the bash, zsh and fish completions for each program that the package installs. */
 public final class ManualFiles {
     private final Path share;
 
@@ -19,29 +19,34 @@ public final class ManualFiles {
         this.share = share;
     }
 
-    /** @param arguments what becomes /usr/share */
+    /**
+     * Writes the files.
+     *
+     * @param arguments the directory that is installed as /usr/share
+     */
     public static void main(String[] arguments) throws IOException {
         ManualFiles files = new ManualFiles(Path.of(arguments[0]));
-        files.write("look at a cluster, or try one out", CommandSummary.of(Main.commandLine()));
-        files.write("make and change a cluster", CommandSummary.ofPvecm());
-        files.write("the cluster engine", CommandSummary.ofTool("corosync", "daemon"));
+        files.write(
+                "inspect and diagnose a cluster, or run a local test cluster", CommandSummary.of(Main.commandLine()));
+        files.write("create and manage a cluster", CommandSummary.ofPvecm());
+        files.write("the cluster membership daemon", CommandSummary.ofTool("corosync", "daemon"));
         files.write("the cluster file system", CommandSummary.ofTool("pmxcfs", "pmxcfs"));
         Map<String, String> tools = new HashMap<>(QdeviceCommands.PURPOSES);
         tools.putAll(Map.of(
                 "quorumtool",
                 "show and set votes",
                 "cfgtool",
-                "show links, reload or stop the engine",
+                "show links, or reload or stop corosync",
                 "cmapctl",
                 "read and change the configuration map",
                 "keygen",
-                "make a cluster's key",
+                "create an authkey",
                 "cpgtool",
                 "list process groups",
                 "notifyd",
-                "report what happens in the cluster",
+                "report cluster events",
                 "blackbox",
-                "show what the engine did last"));
+                "show the daemon's most recent activity"));
         for (var tool : tools.entrySet()) {
             files.write(tool.getValue(), CommandSummary.ofTool("corosync-" + tool.getKey(), tool.getKey()));
         }
@@ -52,7 +57,8 @@ public final class ManualFiles {
         String known =
                 commands.stream().map(command -> "'" + command.words() + "'").collect(Collectors.joining("|"));
         put("man/man8/" + program + ".8", page(program, purpose, commands));
-        // each shell follows the words typed so far to the longest command, and offers what comes next
+        // Each shell matches the words typed so far to the longest command, and offers that command's options and
+        // subcommands.
         String walk = """
                     local command=%s word next
                     for word in %%s; do

@@ -8,16 +8,19 @@ import java.util.Arrays;
 import java.util.List;
 import org.quorate.base.wire.SurrogateEscape;
 
-/** The words of the command line with the bytes they were given in. Java reads them by the language of the environment, with losses. */
+/**
+ * Recovers the exact bytes of the command-line arguments. Java decodes them according to the locale, which can lose
+ * information.
+ */
 final class OriginalWords {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
 
     private OriginalWords() {}
 
     /**
-     * As {@link SurrogateEscape} writes them.
+     * Returns the arguments, decoded by {@link SurrogateEscape}.
      *
-     * @param arguments the same as Java has read them
+     * @param arguments the arguments as Java has decoded them
      */
     static String[] of(String... arguments) {
         if (isCertain(String.join("", arguments))) {
@@ -27,12 +30,15 @@ final class OriginalWords {
             List<String> words = split(Files.readAllBytes(COMMAND_LINE));
             return words.subList(words.size() - arguments.length, words.size()).toArray(String[]::new);
         } catch (IOException hidden) {
-            // a machine without /proc: then as Java has them
+            // Without /proc, fall back to Java's decoding.
             return arguments;
         }
     }
 
-    /** In the simplest language Java puts question marks, or the replacement character, for what it does not know. */
+    /**
+     * Returns whether Java's decoding was certainly lossless. In the C locale, Java replaces unknown bytes with
+     * question marks or the replacement character.
+     */
     private static boolean isCertain(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) >= 128 || text.charAt(i) == '?') {
@@ -42,7 +48,7 @@ final class OriginalWords {
         return true;
     }
 
-    /** Each word ends with a NUL. */
+    /** Splits a command line in which each argument ends with a NUL. */
     static List<String> split(byte[] commandLine) {
         List<String> words = new ArrayList<>();
         int start = 0;

@@ -3,7 +3,10 @@ package org.quorate.cli;
 import java.util.List;
 import org.quorate.cli.pvecm.Pvecm;
 
-/** The process {@code pvecm}. It is here to lend that command {@code quorumtool}. */
+/**
+ * The entry point of {@code pvecm}. It is in this package so that it can give {@link Pvecm} access to
+ * {@code quorumtool}.
+ */
 public final class PvecmMain {
     private PvecmMain() {}
 

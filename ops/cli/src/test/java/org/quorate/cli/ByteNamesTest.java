@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files whose names were written in another character set are files like any other. */
+/** Tests that files whose names are not valid UTF-8 are handled like any other file. */
 class ByteNamesTest {
-    /** Two names that differ in one byte, which is no UTF-8 in either: as text both would be the same. */
+    /** Two names that differ in one byte, which is invalid UTF-8 in both. A lossy decoding would make them equal. */
     private static final String PLANS = "Pl\udce4ne.txt";
 
     private static final String PLUNDER = "Pl\udcfcne.txt";
@@ -73,7 +73,7 @@ class ByteNamesTest {
         return console.out();
     }
 
-    /** Names as this machine has them, a character for each byte, and contents. */
+    /** Returns the content of each file by its raw name, with one character per byte. */
     private static Map<String, String> files(Path top) throws Exception {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(top)) {
@@ -127,7 +127,7 @@ class ByteNamesTest {
         assertThat(console.out()).isEqualTo("b");
     }
 
-    /** A directory on this machine has such a name, too. */
+    /** A local directory can have such a name too. */
     @Test
     void targetsAreGivenInBytes() throws Exception {
         String copy = directory + "/Sicherung \udce4";

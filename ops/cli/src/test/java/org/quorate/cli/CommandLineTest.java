@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.command.ExitCode;
 import picocli.CommandLine;
 
-/** Exit statuses and messages of the command line where no daemon runs. */
+/** Tests the exit statuses and messages of the command line when no daemon is running. */
 final class CommandLineTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit
@@ -105,7 +105,7 @@ final class CommandLineTest {
         assertThat(err()).isEmpty();
     }
 
-    /** Each command and each below it, also those that will be added. */
+    /** Covers every command and subcommand, including those that are added later. */
     @Test
     void everyCommandHasItsHelp() {
         List<String> all = new ArrayList<>();
@@ -123,6 +123,38 @@ final class CommandLineTest {
             assertThat(Main.execute("help", tool)).as(tool).isZero();
         }
         assertThat(err()).isEmpty();
+    }
+
+    @Test
+    void everyCommandIsInExactlyOneGroup() {
+        List<String> commands =
+                new ArrayList<>(Main.commandLine().getSubcommands().keySet());
+        commands.addAll(Main.TOOLS);
+        assertThat(CommandGroups.ALL)
+                .flatExtracting(CommandGroups.Group::entries)
+                .extracting(CommandGroups.Entry::name)
+                .doesNotHaveDuplicates()
+                .containsExactlyInAnyOrderElementsOf(commands);
+    }
+
+    @Test
+    void theHelpListsTheCommandsByGroup() {
+        assertThat(Main.execute("--help")).isZero();
+        assertThat(out())
+                .containsSubsequence(
+                        "Commands for this node", "\n  status ",
+                        "Commands for the cluster", "\n  doctor ",
+                        "Commands for the local test cluster", "\n  kill ",
+                        "Commands for developers", "\n  replay ")
+                .containsOnlyOnce("\n  status ");
+        assertThat(out().lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop", "kill", "logs"})
+    void commandsThatSoundLikeARealNodeSayThatTheyAreForTheLocalTestCluster(String command) {
+        assertThat(Main.execute(command, "--help")).isZero();
+        assertThat(out().replaceAll("\\s+", " ")).contains("of the local test cluster", "For a real node, use");
     }
 
     private static void collect(CommandLine command, String path, List<String> all) {

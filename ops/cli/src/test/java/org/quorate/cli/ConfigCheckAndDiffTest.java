@@ -18,7 +18,7 @@ final class ConfigCheckAndDiffTest {
     @RegisterExtension
     private final CapturedConsole console = new CapturedConsole();
 
-    /** Three nodes; the text is put in front, and begins in line 1. */
+    /** Writes a configuration of three nodes. The extra text comes first, so it begins on line 1. */
     static String file(Path path, String more) throws IOException {
         String nodes = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> "node {\nname: n%d\nnodeid: %d\nring0_addr: 127.0.0.%d\n}\n".formatted(id, id, id))

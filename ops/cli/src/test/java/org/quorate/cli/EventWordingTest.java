@@ -41,7 +41,10 @@ import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 import org.quorate.simulation.scenario.Step;
 
-/** Follows the log lines of a simulated cluster through the history file to the story, which must not depend on their wording. */
+/**
+ * Follows the log lines of a simulated cluster through the event log to the timeline, which must not depend on their
+ * wording.
+ */
 final class EventWordingTest {
     private static final long BEGIN_MS = 1_800_000_000_000L;
     private static final long SECOND_NANOS = 1_000_000_000;
@@ -201,7 +204,7 @@ final class EventWordingTest {
         assertThat(Story.of(reworded)).isNotEmpty().isEqualTo(expected);
     }
 
-    /** A ring of corosync and Quorate tells one story only if both ways of reading a line agree. */
+    /** A mixed cluster of corosync and Quorate has a consistent timeline only if both ways of reading a line agree. */
     @Test
     void theDataOfALineIsWhatParsingItsTextGives() {
         Set<EventCode> compared = EnumSet.noneOf(EventCode.class);

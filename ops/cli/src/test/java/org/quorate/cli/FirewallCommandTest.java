@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.command.ExitCode;
 
-/** What needs no packet filter; the rest is in the module interop. */
+/** Tests the behavior that needs no packet filter. The system tests cover the rest. */
 final class FirewallCommandTest {
     @RegisterExtension
     private final CapturedConsole console = new CapturedConsole();

@@ -75,7 +75,7 @@ final class FsBackupTest {
         }
     }
 
-    /** A tree with two files and a backup of it, then with changes. */
+    /** Creates a tree with two files, backs it up, and then changes it. */
     private Path backedUp() throws Exception {
         Path backup = backups.resolve("b.db");
         try (ServedTree _ = ServedTree.in(state)) {
@@ -110,7 +110,7 @@ final class FsBackupTest {
         assertThat(names(backups)).containsExactly("b.db");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
                 .isEqualTo("rw-------");
-        // for SQLite, in the mode in which the original opens it
+        // The file is an SQLite database in the journal mode that the pmxcfs of Proxmox VE uses.
         byte[] header = Arrays.copyOf(Files.readAllBytes(backup), 20);
         assertThat(header).startsWith("SQLite format 3\0".getBytes(US_ASCII));
         assertThat(header[18]).isEqualTo((byte) 2);
@@ -161,7 +161,7 @@ final class FsBackupTest {
             assertThat(console.err()).contains("a pmxcfs runs on ").contains("stop it first");
         }
         JsonNode before = verified(ServedTree.database(state));
-        // what a killed process leaves beside its data base would be taken for that of the restored one
+        // The files that a killed process leaves next to its database would be mistaken for those of the restored one.
         Files.writeString(state.resolve("config.db-wal"), "");
         Files.writeString(state.resolve("changes").resolve("1"), "later changes");
 
@@ -244,7 +244,8 @@ final class FsBackupTest {
             put("a", "changed since");
             assertThat(fs("verify", "--json")).isZero();
             running = new ObjectMapper().readTree(console.out());
-            // what a process that is killed now leaves: its data base lacks what is in its journal
+            // Copy the state that a process killed now would leave: the database lacks the changes in the write-ahead
+            // log.
             Process copy = new ProcessBuilder("cp", "-r", state + "/config.db", state + "/changes", killed.toString())
                     .inheritIO()
                     .start();

@@ -23,7 +23,7 @@ import org.quorate.pmxcfs.backup.TreeCopy;
 import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.FileSystemClient;
 
-/** {@code quorate fs} at a running file system without a mount, and at its data base. */
+/** Tests {@code quorate fs} against a running pmxcfs without a mount, and against its database. */
 final class FsCommandTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit
@@ -69,7 +69,7 @@ final class FsCommandTest {
         assertThat(fs("put", path)).as(console.err()).isZero();
     }
 
-    /** At three in the morning: somebody has deleted a guest's configuration. */
+    /** Somebody has deleted a guest's configuration, and the operator restores it. */
     @Test
     void aDeletedFileComesBack() throws Exception {
         for (String each : List.of("nodes", "nodes/n1", "nodes/n1/qemu-server")) {
@@ -114,7 +114,7 @@ final class FsCommandTest {
         assertThat(console.out()).isEqualTo("cores: 4\nmemory: 4096\nname: web\n");
     }
 
-    /** The data base lacks what is in the journal of a process that was killed: it is read all the same. */
+    /** After a kill, the latest changes are only in the write-ahead log. They must still be read. */
     @Test
     void theJournalIsReadWithTheDataBase() throws Exception {
         put("b.cfg", "one\n");
@@ -126,7 +126,7 @@ final class FsCommandTest {
         assertThat(stored("show", "b.cfg@5")).isZero();
         assertThat(console.out()).isEqualTo("one\n");
         assertThat(stored("log", "c.cfg")).isEqualTo(1);
-        assertThat(console.err()).contains("'c.cfg': not there, and nothing is kept of it");
+        assertThat(console.err()).contains("'c.cfg': does not exist and has no stored versions");
     }
 
     @Test
@@ -161,7 +161,7 @@ final class FsCommandTest {
         assertThat(console.out()).doesNotContain("file-x");
         assertThat(fs("mkdir", "priv/lock/file-x")).isZero();
         assertThat(fs("lock", "--timeout", "0", "file-x", "--", "true")).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(console.err()).contains("lock 'file-x' is held by another");
+        assertThat(console.err()).contains("lock 'file-x' is still held by another");
         assertThat(fs("lock", "file-y", "--", "/nowhere/command")).isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).contains("cannot run the command");
         assertThat(fs("ls", "priv/lock")).isZero();
@@ -190,7 +190,7 @@ final class FsCommandTest {
         assertThat(console.out()).isEqualTo("0 written\n");
     }
 
-    /** Whatever happens to the tree as soon as it has answered anything. */
+    /** The copy is a consistent snapshot, even if the tree changes right after the first response. */
     @Test
     void whatIsDeletedMeanwhileIsInTheCopyAsAllWasAtOneMoment() throws Exception {
         assertThat(fs("mkdir", "nodes")).isZero();
@@ -234,7 +234,7 @@ final class FsCommandTest {
         assertThat(stored("cat", "a")).isZero();
         assertThat(console.out()).isEqualTo("stored");
         assertThat(stored("put", "a")).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("a data base is only read");
+        assertThat(console.err()).contains("--database is read-only");
         Path damaged = directory.resolve("damaged.db");
         Files.writeString(damaged, "this is none".repeat(1000), StandardOpenOption.CREATE);
         console.clear();

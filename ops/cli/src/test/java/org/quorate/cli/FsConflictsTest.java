@@ -408,9 +408,9 @@ final class FsConflictsTest {
         assertThat(run("--database", ServedTree.database(state))).isZero();
         assertThat(console.out()).contains("created    unchanged  yes       mine\n");
         assertThat(run("--database", ServedTree.database(state), "--restore")).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("leave out --database");
+        assertThat(console.err()).contains("--database is read-only");
         assertThat(run("--database", state.resolve("missing/config.db"))).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("is not there or may not be read");
+        assertThat(console.err()).contains("does not exist or is not readable");
     }
 
     @Test

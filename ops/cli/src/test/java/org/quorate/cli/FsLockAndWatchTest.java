@@ -21,9 +21,12 @@ import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.LockHolder;
 
-/** Locks while time passes, and what watchers are told. */
+/** Tests the renewal and expiry of locks, and the output of {@code quorate fs watch}. */
 final class FsLockAndWatchTest {
-    /** Seconds since 1970 at the file system: long ago, so that a renewal, of the present, shows. */
+    /**
+     * The file system's time, in seconds since the epoch. It is far in the past, so that a renewal with the current
+     * time is visible.
+     */
     private static final int LONG_AGO = 1_700_000_000;
 
     private static final String LOCK = "priv/lock/x";
@@ -32,7 +35,7 @@ final class FsLockAndWatchTest {
     @SuppressWarnings("NullAway.Init") // set by JUnit
     private Path directory;
 
-    /** Seconds, as the file system measures the age of locks. */
+    /** The clock, in seconds, by which the file system measures the age of locks. */
     private volatile long elapsed;
 
     private final List<String> warnings = Collections.synchronizedList(new ArrayList<>());
@@ -80,11 +83,11 @@ final class FsLockAndWatchTest {
         }
     }
 
-    /** Holds the lock until the returned file is there. */
+    /** Holds the lock until the file {@code until} exists. */
     private CompletableFuture<Integer> hold(LockHolder holder, Path until) {
         return CompletableFuture.supplyAsync(() -> {
             try {
-                // also ends with the test's directory: left behind, it would keep Maven waiting
+                // The script also exits when the test's directory is removed. Otherwise it would keep Maven waiting.
                 String script = "while test -d \"${0%/*}\" && ! test -e \"$0\"; do sleep 0.05; done; exit 3";
                 return holder.runAndRelease(List.of("sh", "-c", script, until.toString()));
             } catch (Exception e) {
@@ -112,7 +115,7 @@ final class FsLockAndWatchTest {
         Path end = directory.resolve("end");
         CompletableFuture<Integer> status = hold(holder, end);
         awaitRenewal(LONG_AGO);
-        // more than two minutes since it was taken, less since it was renewed
+        // More than two minutes have passed since the lock was taken, but fewer since it was renewed.
         elapsed = 200;
         assertThat(neverRenewing(other).take(1)).isFalse();
         Files.createFile(end);

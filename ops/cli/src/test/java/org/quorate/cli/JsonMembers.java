@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The members of documents and of schemas, by paths such as {@code .nodes[].name}. */
+/** Lists the members of JSON documents and schemas as paths such as {@code .nodes[].name}. */
 final class JsonMembers {
     private JsonMembers() {}
 
-    /** With the type of each; {@code NULL} only if it never has another. */
+    /** Returns the type of each member. It is {@code NULL} only if the member never has another type. */
     static Map<String, JsonNodeType> of(JsonNode document) {
         Map<String, JsonNodeType> found = new TreeMap<>();
         collect(document, "", found);
@@ -29,7 +29,10 @@ final class JsonMembers {
         });
     }
 
-    /** Those that a schema names. From then on it allows no others, which the published one must. */
+    /**
+     * Returns the members that a schema names, and changes the schema to forbid others. The published schema must allow
+     * them.
+     */
     static Set<String> close(JsonNode schema, String path) {
         Set<String> found = schema.has("items") ? close(schema.get("items"), path + "[]") : new TreeSet<>();
         schema.path("properties").forEachEntry((name, member) -> {

@@ -36,7 +36,10 @@ import org.quorate.daemon.control.ControlClient;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 
-/** Tools and daemons of different releases, by what a node of commit 1f2e2ac answered and recorded in a ring of three. */
+/**
+ * Tests tools and daemons of different releases against each other, using the responses and the recording of a node of
+ * commit 1f2e2ac in a ring of three.
+ */
 final class OtherReleasesTest {
     private static final Path FIRST_RELEASE = Path.of("src/test/resources/org/quorate/cli/1f2e2ac");
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -44,7 +47,7 @@ final class OtherReleasesTest {
     @RegisterExtension
     private final CapturedConsole console = new CapturedConsole();
 
-    /** Answers by request. */
+    /** Returns the recorded response for each request. */
     private static Map<JsonNode, ObjectNode> recorded() throws IOException {
         Map<JsonNode, ObjectNode> answers = new LinkedHashMap<>();
         for (var lines =
@@ -65,7 +68,7 @@ final class OtherReleasesTest {
                 JsonNode answer = JSON.readTree(answers.readLine());
                 assertThat(answer.get("status")).isEqualTo(then.getValue().get("status"));
                 Map<String, JsonNodeType> now = JsonMembers.of(answer);
-                // a node alone has no round trip to tell
+                // A single node has no round-trip time to report.
                 now.replaceAll((path, type) -> path.endsWith(".latency_us")
                         ? JsonMembers.of(then.getValue()).getOrDefault(path, type)
                         : type);
@@ -190,6 +193,6 @@ final class OtherReleasesTest {
                         "replay",
                         Files.write(directory.resolve("first.rec"), first).toString()))
                 .isZero();
-        assertThat(console.out()).contains("identical outputs: all 1460 inputs").doesNotContain("left out");
+        assertThat(console.out()).contains("identical outputs: all 1460 inputs").doesNotContain("replaced with zeros");
     }
 }

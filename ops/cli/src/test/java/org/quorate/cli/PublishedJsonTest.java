@@ -41,7 +41,7 @@ import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 import org.quorate.tools.output.JsonDocument;
 
-/** What the commands print, docs/reference/schema and docs/reference/json.md have the same members. */
+/** Tests that the commands' output, docs/reference/schema and docs/reference/json.md have the same members. */
 final class PublishedJsonTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -129,7 +129,7 @@ final class PublishedJsonTest {
                 ServedTree.database(directory).toString());
     }
 
-    /** The advice and the state of the firewall are made here, as they take a cluster and root. */
+    /** The advice and the firewall state are built directly, because the commands would need a cluster and root. */
     private void lookAtConfigurations(Path directory) throws IOException {
         String old = ConfigCheckAndDiffTest.file(directory.resolve("old.conf"), "");
         run("config", "check", "--json", "--any-machine", old);
@@ -147,7 +147,7 @@ final class PublishedJsonTest {
                 Settings.NONE, new Measurements(new Measurements.Peak(300, "a link"), null, List.of("a node"), true))));
     }
 
-    /** A quorum device, every flag at once, the highest node id, a binary value. */
+    /** Adds documents with a QDevice, all flags at once, the highest node id, and a binary value. */
     private void addWhatNeedsMoreThanADaemon() throws IOException {
         var member =
                 new QuorumStatus.Member(-1, 1, null, List.of("::1"), EnumSet.allOf(QuorumStatus.QdeviceFlag.class));

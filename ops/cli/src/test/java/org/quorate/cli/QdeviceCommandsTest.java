@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.simulation.ClusterPlan;
 
-/** The programs of the quorum device where no daemon runs. */
+/** Tests the QDevice programs when no daemon is running. */
 final class QdeviceCommandsTest {
     @RegisterExtension
     private final CapturedConsole console = new CapturedConsole();

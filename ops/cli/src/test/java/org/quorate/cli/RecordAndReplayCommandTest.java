@@ -28,7 +28,7 @@ import org.quorate.daemon.control.CpgConnection;
 import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.CpgMember;
 
-/** {@code quorate record} and {@code quorate replay} with daemons that run: one node each, on addresses of the loopback device. */
+/** Tests {@code quorate record} and {@code quorate replay} with running one-node daemons on loopback addresses. */
 final class RecordAndReplayCommandTest {
     private static final String SAID = "what the members say";
     private static final int LONG_MESSAGE = 8_000;
@@ -40,7 +40,7 @@ final class RecordAndReplayCommandTest {
     @SuppressWarnings("NullAway.Init") // set before all tests
     private static RecordedDaemon daemon;
 
-    /** A recording of it, with messages of a client. */
+    /** A recording of that daemon that contains client messages. */
     @SuppressWarnings("NullAway.Init") // set before all tests
     private static Path recording;
 
@@ -65,7 +65,7 @@ final class RecordAndReplayCommandTest {
         daemon.close();
     }
 
-    /** A client joins, and gets all that it sends. */
+    /** Joins a group, sends the messages, and waits until all of them are delivered. */
     private static void send(RecordedDaemon to, int count, byte[] message) throws Exception {
         CountDownLatch delivered = new CountDownLatch(count);
         CountDownLatch joined = new CountDownLatch(1);
@@ -163,7 +163,7 @@ final class RecordAndReplayCommandTest {
 
         assertThat(Main.execute("replay", file("b.rec"))).isEqualTo(ExitCode.OK);
         assertThat(console.out())
-                .contains("\n  payloads            left out, zeros are in their place\n")
+                .contains("\n  payloads            replaced with zeros\n")
                 .contains("20 client messages")
                 .containsPattern("\nReplayed to identical outputs: all \\d+ inputs\n$");
     }
@@ -316,7 +316,7 @@ final class RecordAndReplayCommandTest {
         Path copy = Path.of(file("copy.rec"));
         assertThat(Main.execute("replay", recording.toString(), "--without-payloads", copy.toString()))
                 .isEqualTo(ExitCode.OK);
-        assertThat(console.out()).contains("payloads            left out", "Replayed to identical outputs");
+        assertThat(console.out()).contains("payloads            replaced with zeros", "Replayed to identical outputs");
         assertThat(plain(recording)).contains(SAID);
         assertThat(plain(copy)).doesNotContain(SAID);
         console.clear();
@@ -379,7 +379,9 @@ final class RecordAndReplayCommandTest {
         assertThat(console.err()).startsWith("quorate: " + directory + " cannot be read: ");
     }
 
-    /** More is sent than fits into the memory: the start goes, and with it the way to run the node again. */
+    /**
+     * More is sent than the recorder can hold, so the node's start is overwritten and the recording cannot be replayed.
+     */
     @Test
     void withoutTheStartItIsShownOnly() throws Exception {
         String file = file("late.rec");
@@ -395,7 +397,7 @@ final class RecordAndReplayCommandTest {
         assertThat(Main.execute("replay", file)).isEqualTo(ExitCode.DEGRADED);
         assertThat(console.out())
                 .containsPattern(
-                        "\nNot run again: the recording begins with input \\d+: a node can only be run again from"
+                        "\nNot replayed: the recording begins with input \\d+: a node can only be run again from"
                                 + " its start, which is no longer held\n$");
         console.clear();
 

@@ -24,9 +24,9 @@ final class RecordedDaemon implements AutoCloseable {
     }
 
     /**
-     * Starts it, and waits until it is quorate.
+     * Starts the daemon and waits until it is quorate.
      *
-     * @param recording as in corosync.conf
+     * @param recording the recording setting, as in corosync.conf
      */
     static RecordedDaemon start(Path directory, String address, String recording)
             throws IOException, InterruptedException {

@@ -8,7 +8,10 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import org.quorate.base.wire.Endian;
 
-/** Takes recordings apart without the code that writes and reads them: a magic line, then blocks of type, length, sum, bytes. */
+/**
+ * Parses recordings independently of the production code: a magic line, then blocks of type, length, checksum and
+ * bytes.
+ */
 final class RecordingFile {
     private static final int MAGIC_BYTES = 20;
     private static final int HEAD_BYTES = 9;
@@ -21,7 +24,7 @@ final class RecordingFile {
         this.file = file;
     }
 
-    /** The magic line, the origin and all inputs, decompressed. */
+    /** Returns the magic line, the origin and all inputs, decompressed. */
     static byte[] plain(byte[] file) throws DataFormatException {
         RecordingFile blocks = new RecordingFile(file);
         ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -34,7 +37,10 @@ final class RecordingFile {
         return all.toByteArray();
     }
 
-    /** The same file, with a right checksum, but with another sum of outputs behind the last input of its first segment. */
+    /**
+     * Returns the same file with a valid block checksum, but a different output checksum after the last input of its
+     * first segment.
+     */
     static byte[] withAnotherSum(byte[] file) throws DataFormatException {
         RecordingFile blocks = new RecordingFile(file);
         ByteArrayOutputStream all = new ByteArrayOutputStream();

@@ -24,7 +24,7 @@ import org.quorate.pmxcfs.store.DatabaseException;
 import org.quorate.pmxcfs.store.JournaledDatabase;
 import org.quorate.posix.file.ExclusiveLock;
 
-/** A file system without a mount, in this process: its data base, lock and socket are in one directory. */
+/** A pmxcfs without a mount that runs in this process. Its database, lock and socket are in one directory. */
 final class ServedTree implements AutoCloseable {
     private final ExclusiveLock lock;
     private final JournaledDatabase database;

@@ -40,7 +40,7 @@ final class SimulateCommandTest {
                 .containsPattern("> partition 1 \\| 2,3\n")
                 .containsPattern("node 1 is with 1, QUORUM LOST")
                 .containsPattern("nodes 2,3 are with 2,3, still quorate")
-                .contains("All promises kept");
+                .contains("All invariants held");
         assertThat(Files.readString(report)).contains("<svg", "QUORUM LOST").doesNotContain("http");
     }
 
@@ -109,7 +109,7 @@ final class SimulateCommandTest {
 
         assertThat(output())
                 .contains("> files 2 killed")
-                .containsPattern("Files: [0-9]+ changes asked for, [1-9][0-9]* done");
+                .containsPattern("Files: [0-9]+ changes requested, [1-9][0-9]* completed");
     }
 
     @Test

@@ -2,9 +2,9 @@ package org.quorate.cli.command;
 
 import picocli.CommandLine.Option;
 
-/** {@code --color}. */
+/** The {@code --color} option. */
 public final class Colours {
-    @SuppressWarnings("ConstantField") // as they are typed
+    @SuppressWarnings("ConstantField") // The constants are spelled as the user types them.
     private enum When {
         auto,
         always,

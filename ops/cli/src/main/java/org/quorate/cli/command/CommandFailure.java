@@ -1,6 +1,8 @@
 package org.quorate.cli.command;
 
-/** A command cannot do what it was asked: the message says what, where and what to do, and is all that is printed. */
+/**
+ * Signals that a command has failed. The message is all that is printed, so it says what failed, where, and what to do.
+ */
 public final class CommandFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

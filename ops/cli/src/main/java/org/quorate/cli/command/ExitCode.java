@@ -5,22 +5,24 @@ public final class ExitCode {
     public static final int OK = 0;
     public static final int ERROR = 1;
 
-    /** As corosync-quorumtool says it. */
+    /** The node has no quorum. corosync-quorumtool uses the same status. */
     public static final int NOT_QUORATE = 2;
 
-    /** As sysexits.h and Pacemaker say it. */
+    /** The command line is invalid. sysexits.h and Pacemaker use the same status. */
     public static final int USAGE = 64;
 
-    /** Works, but something that should be there is not: a link is down. */
+    /** The cluster works but is degraded, for example because a link is down. */
     public static final int DEGRADED = 100;
 
-    /** What is to be started runs already. */
+    /** The node or cluster to be started is already running. */
     public static final int ALREADY_UP = 101;
 
-    /** In a simulation the cluster did what it must never do. */
+    /** A simulated cluster violated an invariant. */
     public static final int BROKEN_PROMISE = 102;
 
-    /** A dangerous act was not done, because there is neither a terminal to ask on nor {@code --yes}. */
+    /**
+     * A dangerous action was refused, because there is no terminal for a confirmation and {@code --yes} was not given.
+     */
     public static final int NEEDS_CONSENT = 103;
 
     public static final int TIMEOUT = 124;

@@ -10,20 +10,20 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code quorate help fs ls}, and {@code --help} of every command. */
+/** Implements {@code quorate help COMMAND} and the {@code --help} option of every command. */
 @Command(name = "help", description = "Show the help of a command, for example 'help fs ls'.")
 public final class HelpCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "Command and sub-command (default: all commands).")
+            description = "The command and subcommand (default: all commands).")
     private List<String> path = List.of();
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec self;
 
-    /** Gives a command and all below it {@code -h} and {@code --help}. */
+    /** Adds {@code -h} and {@code --help} to a command and all its subcommands. */
     public static void addOption(CommandLine command) {
         command.getCommandSpec()
                 .addOption(OptionSpec.builder("-h", "--help")

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --watch}: the same screen again and again. */
+/** The {@code --watch} option, which repeats a command's output at an interval. */
 public final class Repetition {
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
@@ -15,10 +15,13 @@ public final class Repetition {
             arity = "0..1",
             fallbackValue = "2",
             paramLabel = "SECONDS",
-            description = "Again every SECONDS (default 2) until Ctrl-C.")
+            description = "Repeat every SECONDS (default 2) until Ctrl-C.")
     private @Nullable Integer watchSeconds;
 
-    /** Whether standard output goes to a person; System.console() would look at the input too. */
+    /**
+     * Returns whether standard output is a terminal. {@code System.console()} would also require standard input to be
+     * one.
+     */
     public static boolean isTerminal() {
         return isTerminal(1);
     }
@@ -33,13 +36,13 @@ public final class Repetition {
         }
     }
 
-    /** One picture of the state. */
+    /** Prints the current state once. */
     @FunctionalInterface
     public interface Screen {
         int show() throws CommandFailure;
     }
 
-    /** Returns the exit status of the only screen; watching does not return by itself. */
+    /** Shows the screen once and returns its exit status or, with {@code --watch}, repeats it until interrupted. */
     public int run(boolean json, Screen screen) throws CommandFailure, InterruptedException {
         if (watchSeconds == null) {
             return screen.show();

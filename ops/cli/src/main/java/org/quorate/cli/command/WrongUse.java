@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** What is said of a command line that cannot be understood: what is wrong, what may have been meant, where the help is. */
+/** Reports an invalid command line: what is wrong, what may have been meant, and where to find help. */
 public final class WrongUse {
     private WrongUse() {}
 
@@ -44,7 +44,10 @@ public final class WrongUse {
                 .toList();
     }
 
-    /** Sub-commands, and at the top the tools that have their own command lines. */
+    /**
+     * Returns the names of the subcommands. At the top level, this includes the tools that parse their own command
+     * lines.
+     */
     static Collection<String> commands(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         List<String> names = new ArrayList<>(command.getSubcommands().keySet());

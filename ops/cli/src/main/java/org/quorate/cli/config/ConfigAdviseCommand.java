@@ -19,17 +19,21 @@ import picocli.CommandLine.Option;
 /** {@code quorate config advise}. */
 @Command(
         name = "advise",
-        description =
-                "Timeouts that fit the measured round trips, the stalls and the number of nodes, and their price in failover time."
-                        + " Exit status 0 the present ones fit, 100 they do not, 1 nothing could be measured.")
+        description = "Recommend timeouts for the measured round trips,"
+                + " stalls and number of nodes, and show the resulting failover time."
+                + " Exit status: 0 if the current timeouts are suitable,"
+                + " 100 if they are not, 1 if nothing could be measured.")
 final class ConfigAdviseCommand implements Callable<Integer> {
-    /** More than the doctor has: the figures of a cluster under load are the ones that count. */
+    /**
+     * The time limit for measuring. It is longer than the doctor's, because the measurements of a cluster under load
+     * matter most.
+     */
     private static final Duration BUDGET = Duration.ofSeconds(10);
 
     @Mixin
     private final Patient patient = new Patient();
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override
@@ -41,7 +45,7 @@ final class ConfigAdviseCommand implements Callable<Integer> {
             throw new CommandFailure("nothing could be measured: no daemon answers, and "
                     + (late == null
                             ? "there is no corosync.conf with a node list; see 'quorate config check'"
-                            : "corosync.conf is unknown: " + Words.printable(late)));
+                            : "corosync.conf could not be read: " + Words.printable(late)));
         }
         TimeoutAdvice advice = TimeoutAdvice.of(settings, Measurements.of(cluster));
         System.out.print(json ? AdviceText.json(advice) + '\n' : AdviceText.text(advice));

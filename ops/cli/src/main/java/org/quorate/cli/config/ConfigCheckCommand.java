@@ -13,8 +13,9 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate config check}. */
 @Command(
         name = "check",
-        description = "All errors of a file with line and remedy, then warnings. Changes nothing, and needs no root."
-                + " Exit status 0 a node and its quorum device would start with it, 1 they would not.")
+        description = "List all errors in a corosync.conf, each with its line and a fix, and then the warnings."
+                + " Changes nothing and does not require root."
+                + " Exit status: 0 if a node and its QDevice would start with the file, 1 if not.")
 final class ConfigCheckCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}")
     private String file = ConfigCommand.USUAL_FILE;
@@ -22,11 +23,11 @@ final class ConfigCheckCommand implements Callable<Integer> {
     @Option(
             names = "--any-machine",
             description =
-                    "The file alone, for that of another machine: not whether this one is listed, resolves the names,"
-                            + " and has the key, the directories and the users.")
+                    "Check a file that is meant for another machine. Skips the checks that this machine is listed,"
+                            + " resolves the names, and has the authkey, the directories and the users.")
     private boolean anyMachine;
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override

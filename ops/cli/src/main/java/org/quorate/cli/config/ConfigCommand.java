@@ -16,10 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate config}: about corosync.conf, without a daemon. */
+/** {@code quorate config}: inspects corosync.conf, and works without a running daemon. */
 @Command(
         name = "config",
-        description = "Look at a corosync.conf.",
+        description = "Show, check or compare corosync.conf files, or get recommended timeouts.",
         subcommands = {
             ConfigCommand.Show.class,
             ConfigCheckCommand.class,
@@ -31,13 +31,13 @@ public final class ConfigCommand {
 
     @Command(
             name = "show",
-            description = "The value of each key, where it comes from, and when a change takes effect."
-                    + " Needs no daemon and no key, and takes the file of any machine.")
+            description = "Show the value of each key, where it comes from, and when a change takes effect."
+                    + " Requires no daemon and no authkey, and accepts the file of any machine.")
     static final class Show implements Callable<Integer> {
         @Parameters(arity = "0..1", paramLabel = "FILE", description = "Default: ${DEFAULT-VALUE}")
         private String file = USUAL_FILE;
 
-        @Option(names = "--json", description = "One JSON object instead of text.")
+        @Option(names = "--json", description = "Print one JSON object instead of text.")
         private boolean json;
 
         @Override
@@ -52,7 +52,7 @@ public final class ConfigCommand {
             System.out.print(json ? ConfigurationText.json(file, values) + '\n' : ConfigurationText.table(values));
             ConfigurationError violation = EffectiveValue.valuesOf(configured).violation();
             if (violation != null) {
-                throw new CommandFailure("no node starts with " + file + ": " + violation.text());
+                throw new CommandFailure("no node can start with " + file + ": " + violation.text());
             }
             return ExitCode.OK;
         }

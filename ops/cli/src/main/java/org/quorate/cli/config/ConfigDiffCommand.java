@@ -15,17 +15,17 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate config diff}. */
 @Command(
         name = "diff",
-        description =
-                "What changes in effect if a cluster that runs with OLD gets NEW. Exit status 0 a reload is enough,"
-                        + " 100 a restart is needed, 1 the reload would be refused or a file has errors.")
+        description = "Show which effective settings change if a cluster switches from OLD to NEW."
+                + " Exit status: 0 if a reload is enough,"
+                + " 100 if a restart is needed, 1 if the reload would be refused or a file has errors.")
 final class ConfigDiffCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "OLD", description = "The file that the nodes run with.")
+    @Parameters(index = "0", paramLabel = "OLD", description = "The corosync.conf that the nodes are using.")
     private String before = "";
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "The file that they are to get.")
+    @Parameters(index = "1", paramLabel = "NEW", description = "The new corosync.conf.")
     private String after = "";
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override
@@ -35,7 +35,7 @@ final class ConfigDiffCommand implements Callable<Integer> {
             diff = ConfigurationDiff.of(before, after, new LocalMachine(null, null), StartProspect::rehearse);
         } catch (ConfigurationDiff.Unusable unusable) {
             throw new CommandFailure(Words.printable(String.valueOf(unusable.getMessage()))
-                    + "\nNo node starts with that file; 'quorate config check --any-machine FILE' tells all errors");
+                    + "\nNo node can start with that file; 'quorate config check --any-machine FILE' lists all errors");
         }
         System.out.print(json ? DiffText.json(before, after, diff) + '\n' : DiffText.text(diff));
         return switch (diff.effect()) {

@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate dashboard}: the page of port 8006, where that port is not ours. */
-@Command(name = "dashboard", description = "Serve the dashboard and /metrics by plain HTTP, read-only, until Ctrl-C.")
+/** {@code quorate dashboard}: serves the dashboard on machines where Quorate does not serve port 8006. */
+@Command(name = "dashboard", description = "Serve the dashboard and /metrics over plain HTTP, read-only, until Ctrl-C.")
 public final class DashboardCommand implements Callable<Integer> {
     private static final Pattern ENDPOINT = Pattern.compile("(?<host>\\[[^\\]]+]|[^:\\[]+):(?<port>\\d{1,5})");
     private static final int LAST_PORT = 65_535;
@@ -29,8 +29,8 @@ public final class DashboardCommand implements Callable<Integer> {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS:PORT",
-            description =
-                    "Default 127.0.0.1:8016; port 0 takes a free one. There is no login: whoever reaches the address sees the cluster.")
+            description = "Default 127.0.0.1:8016; port 0 picks a free port. There is no login:"
+                    + " anyone who can reach the address can see the cluster.")
     private String listen = "127.0.0.1:8016";
 
     @Override
@@ -58,9 +58,9 @@ public final class DashboardCommand implements Callable<Integer> {
             System.out.flush();
             if (!address.getAddress().isLoopbackAddress()) {
                 System.err.println(
-                        "Whoever reaches this address sees the cluster's names, addresses and logs, unencrypted.");
+                        "Anyone who can reach this address can see the cluster's names, addresses and logs, unencrypted.");
             }
-            // until a signal ends the process
+            // Wait until a signal terminates the process.
             Thread.currentThread().join();
         } catch (IOException e) {
             throw new CommandFailure(

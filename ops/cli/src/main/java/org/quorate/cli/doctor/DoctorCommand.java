@@ -20,9 +20,14 @@ import picocli.CommandLine.Option;
 /** {@code quorate doctor}. */
 @Command(
         name = "doctor",
-        description =
-                "What is wrong, why we think so, and what to do, the most urgent first. Asks the other nodes, too, and takes 5 s at most."
-                        + " Exit status 0 well, 1 warnings or unknown, 2 failures.")
+        description = {
+            "Diagnose the cluster: show each problem with its evidence and a suggested fix, most urgent first."
+                    + " Also queries the other nodes. Normally finishes within 5 s, but takes longer on an overloaded machine.",
+            "Root is not required while quorate-api is running, unless /etc/quorate/dashboard-needs-login exists."
+                    + " Otherwise, whatever only root can read is reported as unknown."
+                    + " The suggested commands are for a root shell.",
+            "Exit status: 0 if the cluster is healthy, 1 for warnings or an unknown state, 2 for failures."
+        })
 public final class DoctorCommand implements Callable<Integer> {
     private static final int WARNINGS = 1;
     private static final int FAILURES = 2;
@@ -38,29 +43,32 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Option(
             names = "--cluster",
-            description =
-                    "Every node has to answer, and gets a line. Else one that cannot be asked is only listed as unknown.")
+            description = "Print a line for each node, and warn about any node that cannot be queried."
+                    + " By default such a node is only listed as unknown.")
     private boolean cluster;
 
-    @Option(names = "--local", description = "Ask no other node.")
+    @Option(names = "--local", description = "Do not query other nodes.")
     private boolean local;
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
-    @Option(names = "--facts", description = "Print what this node tells a doctor that asks it.")
+    @Option(
+            names = "--facts",
+            description = "Print the facts that this node reports to the doctor on other nodes, as JSON.")
     private boolean facts;
 
     @Override
     public Integer call() throws CommandFailure, InterruptedException {
         if (cluster && local) {
-            throw new CommandFailure(ExitCode.USAGE, "--cluster asks all nodes and --local none; give one of them");
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--cluster queries all nodes and --local only this one; give only one of them");
         }
         if (facts) {
             System.out.println(FactsAnswer.of(patient.gatherer()));
             return ExitCode.OK;
         }
-        // on another processor, while the nodes are asked
+        // Load the checks on another CPU while the nodes are being queried.
         Thread.ofPlatform().daemon().start(Doctor::checks);
         Survey survey = patient.survey(!local);
         return repetition.run(json, () -> show(survey.take(patient.nextBudget())));

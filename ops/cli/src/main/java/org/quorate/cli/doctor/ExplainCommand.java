@@ -14,9 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate explain}. */
-@Command(name = "explain", description = "What a code of 'quorate doctor' means. Without a code: all of them.")
+@Command(name = "explain", description = "Explain a finding code of 'quorate doctor'. Without a code, list all codes.")
 public final class ExplainCommand implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "CODE", description = "Such as QR-LINK-003.")
+    @Parameters(arity = "0..1", paramLabel = "CODE", description = "A finding code, such as QR-LINK-003.")
     private @Nullable String code;
 
     @Override
@@ -34,7 +34,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.USAGE,
-                        "there is no code '" + Words.printable(wanted) + "'; 'quorate explain' lists all"));
+                        "there is no code '" + Words.printable(wanted) + "'; 'quorate explain' lists all codes"));
         System.out.println(check.code() + "  " + check.title() + "\n\n" + check.explanation());
         return ExitCode.OK;
     }

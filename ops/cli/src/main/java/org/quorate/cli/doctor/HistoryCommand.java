@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorate history}. */
-@Command(name = "history", description = "What has happened to the cluster, from all nodes in one time line.")
+@Command(name = "history", description = "Show the events of all nodes in one timeline.")
 public final class HistoryCommand implements Callable<Integer> {
     private static final Pattern AGE = Pattern.compile("([0-9]{1,6})([smhd])");
 
@@ -33,13 +33,13 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "AGE",
-            description = "How far back, such as 90s, 30m, 12h or 7d (default ${DEFAULT-VALUE}).")
+            description = "How far back to look, such as 90s, 30m, 12h or 7d (default ${DEFAULT-VALUE}).")
     private String since = "24h";
 
-    @Option(names = "--local", description = "Ask no other node.")
+    @Option(names = "--local", description = "Do not query other nodes.")
     private boolean local;
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override
@@ -54,10 +54,10 @@ public final class HistoryCommand implements Callable<Integer> {
             System.out.println(DiagnosisJson.history(entries, List.copyOf(missing.keySet())));
         } else {
             missing.forEach((id, why) -> System.err.println(
-                    Words.printable("quorate: the part of " + cluster.title(id) + " is unknown: " + why)));
+                    Words.printable("quorate: the events of " + cluster.title(id) + " could not be read: " + why)));
             System.out.print(
                     entries.isEmpty()
-                            ? "Nothing is recorded for the last " + since + ".\n"
+                            ? "No events were recorded in the last " + since + ".\n"
                             : new DoctorText(colours.areOn()).story(entries, cluster.nowMs()));
         }
         return missing.containsKey(cluster.own().id()) ? ExitCode.ERROR : ExitCode.OK;

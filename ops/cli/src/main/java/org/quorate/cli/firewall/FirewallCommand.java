@@ -29,20 +29,21 @@ import picocli.CommandLine.Option;
 /** {@code quorate firewall}. */
 @Command(
         name = "firewall",
-        description =
-                "Print rules that let only the cluster's addresses reach the ring's ports; load, check or remove them.",
+        description = "Print firewall rules that allow only the cluster's addresses"
+                + " to reach its ports, or apply, check or remove them.",
         footer = {
             "",
-            "The rules shut out a node that joins: before 'pvecm add', apply them on every node with --allow and its addresses."
+            "The rules block a joining node. Before 'pvecm add',"
+                    + " apply them on every node with --allow and the new node's addresses."
         })
 public final class FirewallCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 3600;
 
-    /** At most one of them. */
+    /** The actions, of which at most one may be given. */
     static final class Act {
         @Option(
                 names = "--apply",
-                description = "Load the rules. The former ones come back unless these are confirmed in time.")
+                description = "Load the rules. They are rolled back unless you confirm them in time.")
         private boolean apply;
 
         @Option(names = "--confirm", description = "Keep the rules that --apply has loaded.")
@@ -50,11 +51,11 @@ public final class FirewallCommand implements Callable<Integer> {
 
         @Option(
                 names = "--check",
-                description =
-                        "Exit status 0 the loaded rules are those needed now and all links are up, 100 not so, 1 or 124 unknown.")
+                description = "Check the loaded rules. Exit status: 0 if they are up to"
+                        + " date and all links are up, 100 if not, 1 or 124 if unknown.")
         private boolean check;
 
-        @Option(names = "--remove", description = "Take this command's rules away.")
+        @Option(names = "--remove", description = "Remove the rules that this command has loaded.")
         private boolean remove;
     }
 
@@ -64,7 +65,8 @@ public final class FirewallCommand implements Callable<Integer> {
     @Option(
             names = "--format",
             paramLabel = "FILTER",
-            description = "nftables, iptables or ebtables. Default: the one that has our rules, else nftables.")
+            description = "nftables, iptables or ebtables. Default:"
+                    + " the one that already has this command's rules, otherwise nftables.")
     private @Nullable String format;
 
     @Mixin
@@ -76,13 +78,13 @@ public final class FirewallCommand implements Callable<Integer> {
             description = "How long --apply waits for the confirmation, 1 to 3600 (default ${DEFAULT-VALUE}).")
     private int seconds = 60;
 
-    @Option(names = "--yes", description = "Do not ask. After --apply, --confirm is still needed.")
+    @Option(names = "--yes", description = "Do not ask for confirmation. After --apply, --confirm is still needed.")
     private boolean yes;
 
-    @Option(names = "--dry-run", description = "Say what --apply or --remove would do.")
+    @Option(names = "--dry-run", description = "Show what --apply or --remove would do.")
     private boolean dryRun;
 
-    @Option(names = "--json", description = "One JSON object instead of the rules, or of what --check says.")
+    @Option(names = "--json", description = "Print the rules, or the result of --check, as one JSON object.")
     private boolean json;
 
     @Mixin
@@ -106,11 +108,10 @@ public final class FirewallCommand implements Callable<Integer> {
                 apply();
             } else if (act.confirm) {
                 requireRoot();
-                FirewallTrial.confirm(
-                        Trial.pending()
-                                .orElseThrow(
-                                        () -> new Refusal(
-                                                "no rules are on trial: they are confirmed already, or were taken back; 'quorate firewall --check' shows what is loaded")));
+                FirewallTrial.confirm(Trial.pending()
+                        .orElseThrow(() -> new Refusal(
+                                "no rules are waiting for confirmation: they were already confirmed or rolled back;"
+                                        + " 'quorate firewall --check' shows what is loaded")));
             } else if (act.remove) {
                 remove();
             } else {
@@ -146,7 +147,7 @@ public final class FirewallCommand implements Callable<Integer> {
                 .filter(filter -> !filter.equals(chosen))
                 .map(filter -> filter.dialect().name())
                 .map(name ->
-                        name + " has rules of this command, too: take them away by '--remove --format " + name + "'")
+                        name + " also has rules from this command; remove them with '--remove --format " + name + "'")
                 .toList();
     }
 
@@ -169,7 +170,7 @@ public final class FirewallCommand implements Callable<Integer> {
         filter.loaded()
                 .ifPresent(loaded -> loaded.allowList()
                         .differencesTo(rules)
-                        .forEach(difference -> System.out.println("So far " + difference + '.')));
+                        .forEach(difference -> System.out.println("Currently, " + difference + '.')));
         trial.run(
                 scope.guardsRing() ? target : null,
                 RingReach.noticeTime(clusters.getFirst().cluster()),
@@ -208,7 +209,10 @@ public final class FirewallCommand implements Callable<Integer> {
         return differences.isEmpty() && (down == null || down.isEmpty()) ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
-    /** Without asking: it shuts nobody out, and is what one types when the ring is cut. */
+    /**
+     * Removes the rules. It asks for no confirmation, because it cannot lock anyone out, and operators run it when the
+     * rules have cut the cluster's links.
+     */
     private void remove() throws CommandFailure, IOException {
         Dialect named = named();
         requireRoot();
@@ -220,7 +224,7 @@ public final class FirewallCommand implements Callable<Integer> {
                     .filter(open -> open.dialect().equals(filter.dialect()))
                     .orElse(null);
             if (!dryRun) {
-                // else the switch would bring earlier rules back
+                // Confirm a pending trial first, or its rollback timer would restore the earlier rules.
                 boolean _ = trial != null && trial.confirm();
                 filter.remove();
             }
@@ -228,7 +232,7 @@ public final class FirewallCommand implements Callable<Integer> {
                     "The rules of " + filter.dialect().name() + (dryRun ? " would be" : " are") + " removed.");
         }
         if (filters.isEmpty()) {
-            System.out.println("No rules of this command are loaded.");
+            System.out.println("No rules from this command are loaded.");
         }
     }
 
@@ -236,7 +240,7 @@ public final class FirewallCommand implements Callable<Integer> {
         if (!yes && !(Repetition.isTerminal(0) && Repetition.isTerminal())) {
             throw new CommandFailure(
                     ExitCode.NEEDS_CONSENT,
-                    "there is no terminal to ask on: see what --apply does by --dry-run, then add --yes");
+                    "there is no terminal to ask for confirmation; preview --apply with --dry-run, then add --yes");
         }
     }
 
@@ -246,7 +250,7 @@ public final class FirewallCommand implements Callable<Integer> {
 
     private static void requireRoot() throws CommandFailure, IOException {
         if (!isRoot()) {
-            throw new CommandFailure("only root may look at the packet filter, or change it");
+            throw new CommandFailure("only root can read or change the firewall rules");
         }
     }
 }

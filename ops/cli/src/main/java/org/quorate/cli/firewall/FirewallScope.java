@@ -16,7 +16,7 @@ import org.quorate.management.firewall.AllowList;
 import org.quorate.management.firewall.Port;
 import picocli.CommandLine.Option;
 
-/** Options of {@code quorate firewall} that say which ports are guarded, and for whom. */
+/** The options of {@code quorate firewall} that select which ports are protected and which addresses are allowed. */
 final class FirewallScope {
     private static final List<String> SERVICES = List.of("ring", "api", "qnetd");
 
@@ -24,22 +24,22 @@ final class FirewallScope {
             names = "--config",
             paramLabel = "FILE",
             description = "The cluster's corosync.conf (default " + ConfigCommand.USUAL_FILE
-                    + "). On a qnetd server once for each cluster.")
+                    + "). On a qnetd server, give it once for each cluster.")
     private List<String> files = new ArrayList<>();
 
     @Option(
             names = "--guard",
             split = ",",
             paramLabel = "SERVICE",
-            description =
-                    "ring (default): the links' UDP ports; api: TCP port 8006; qnetd: the quorum server's TCP port, on that server.")
+            description = "The ports to protect. ring (default): the links' UDP ports; api:"
+                    + " TCP port 8006; qnetd: the TCP port of qnetd, on the qnetd server.")
     private List<String> services = new ArrayList<>();
 
     @Option(
             names = "--allow",
             paramLabel = "[SERVICE=]ADDRESS[/BITS]",
             description =
-                    "Let this in as well: a node that is about to join, or the administrators' network at the api.")
+                    "Also allow this address: a node that is about to join, or the administrators' network for the api.")
     private List<String> allowed = new ArrayList<>();
 
     boolean guardsRing() {
@@ -50,21 +50,21 @@ final class FirewallScope {
         return services.isEmpty() ? List.of("ring") : services;
     }
 
-    /** The configurations, without errors and with all addresses. */
+    /** Reads the configurations. Fails if one has errors or a name that does not resolve. */
     List<ConfigurationAudit> clusters() throws CommandFailure {
         List<ConfigurationAudit> clusters = new ArrayList<>();
         for (String file : files.isEmpty() ? List.of(ConfigCommand.USUAL_FILE) : files) {
             ConfigurationAudit audit = ConfigurationAudit.anywhere(file, new LocalMachine(null, null), Rehearsal.NONE);
             if (!audit.errors().isEmpty()) {
                 Problem first = audit.errors().getFirst();
-                throw new CommandFailure(
-                        Words.printable(first.place() + ": " + first.what())
-                                + "\nThe rules are made of a valid corosync.conf: name one by --config, or see 'quorate config check'");
+                throw new CommandFailure(Words.printable(first.place() + ": " + first.what())
+                        + "\nThe rules are generated from corosync.conf, which must be valid."
+                        + " Name another file with --config, or see 'quorate config check'");
             }
             if (!audit.unresolvedNames().isEmpty()) {
                 throw new CommandFailure(
-                        Words.printable(file + ": no address here for " + Words.all(audit.unresolvedNames()))
-                                + ", which the rules would shut out; correct /etc/hosts");
+                        Words.printable(file + ": cannot resolve " + Words.all(audit.unresolvedNames()))
+                                + ", which the rules would block; correct /etc/hosts");
             }
             clusters.add(audit);
         }
@@ -112,7 +112,8 @@ final class FirewallScope {
             if (subnet == null || !guarded().contains(named)) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "--allow takes a numeric address or a network of /8 or smaller, behind a service of --guard if it is for that alone; not '"
+                        "--allow takes a numeric address or a network of /8 or smaller,"
+                                + " optionally after SERVICE= with a service from --guard; not '"
                                 + Words.printable(word) + "'");
             }
             if (named.equals(service)) {

@@ -23,9 +23,12 @@ import org.quorate.management.firewall.Port;
 import org.quorate.management.firewall.Trial;
 import org.quorate.management.linux.LinuxMachine;
 
-/** {@code quorate firewall --apply}: tells what will happen, loads the rules behind the dead man's switch, watches the links, and asks. */
+/**
+ * Implements {@code quorate firewall --apply}: prints the plan, loads the rules with a rollback timer, watches the
+ * links, and asks for confirmation.
+ */
 final class FirewallTrial {
-    /** A link that has flapped by chance is back within this time. */
+    /** The time within which a link that flapped by coincidence comes back up. */
     private static final int GRACE_SECONDS = 5;
 
     private final PacketFilter filter;
@@ -40,18 +43,20 @@ final class FirewallTrial {
     }
 
     void tellPlan() {
-        System.out.println("With " + filter.dialect().name() + ", this machine will let in");
+        System.out.println("With " + filter.dialect().name() + ", this machine will accept");
         for (Port port : rules.ports()) {
-            System.out.println("  at " + port + " only "
+            System.out.println("  on " + port + " only "
                     + Words.all(rules.sources(port).stream().map(Subnet::text).toList()));
         }
-        System.out.println("Other traffic is left alone. The former rules come back after " + seconds
-                + " s unless the new ones are confirmed;" + " 'quorate firewall --remove' takes them away later.");
+        System.out.println("Other traffic is not affected. The previous rules are restored after " + seconds
+                + " s unless the new ones are confirmed;" + " 'quorate firewall --remove' removes them later.");
     }
 
     /**
-     * @param ring the daemon whose links are watched; {@code null} if the rules are not for a ring
-     * @param asks whether there is somebody at a terminal
+     * Loads the rules and guides the operator through the confirmation.
+     *
+     * @param ring the daemon whose links are watched; {@code null} if the rules do not cover the links
+     * @param asks whether to ask questions on the terminal
      */
     void run(@Nullable Target ring, Duration noticeTime, boolean asks) throws IOException, CommandFailure {
         if (asks && !isYes("Load these rules (yes/no)? ", () -> true)) {
@@ -66,30 +71,31 @@ final class FirewallTrial {
         if (!asks) {
             if (!trial.isOpen()) {
                 throw new CommandFailure(
-                        "the time is over, and the former rules are back; give --revert-after more seconds");
+                        "the confirmation time ran out, and the previous rules were restored; increase --revert-after");
             }
-            System.out.println("Keep them by 'quorate firewall --confirm' within " + secondsLeft(trial) + " s.");
+            System.out.println("To keep them, run 'quorate firewall --confirm' within " + secondsLeft(trial) + " s.");
         } else if (isYes("Keep them (yes/no, within " + secondsLeft(trial) + " s)? ", trial::isOpen)) {
             confirm(trial);
         } else {
             throw new CommandFailure(
                     trial.takeBack()
-                            ? "the former rules are back"
-                            : "the trial was ended meanwhile; 'quorate firewall --check' shows what is loaded");
+                            ? "the previous rules were restored"
+                            : "the rules were confirmed or rolled back in the meantime;"
+                                    + " 'quorate firewall --check' shows what is loaded");
         }
     }
 
     static void confirm(Trial trial) throws IOException, CommandFailure {
         if (!trial.confirm()) {
-            throw new CommandFailure("too late: the former rules are back");
+            throw new CommandFailure("too late: the previous rules were restored");
         }
         String name = trial.dialect().name();
-        System.out.println("The rules stay.");
+        System.out.println("The rules are confirmed.");
         System.out.println("""
-                A reboot loses them. To make them last, run 'systemctl edit corosync' and write, with your options:
+                They are lost at a reboot. To make them permanent, run 'systemctl edit corosync' and add this, with your options:
                     [Service]
                     ExecStartPre=-+/bin/sh -c 'quorate firewall%s | %s'
-                They shut out a node that joins: before 'pvecm add', apply them on every node with --allow and its addresses.""".formatted(
+                They block a joining node. Before 'pvecm add', apply them on every node with --allow and the new node's addresses.""".formatted(
                         name.equals("nftables") ? "" : " --format " + name,
                         String.join(" ", trial.dialect().interpreter())));
     }
@@ -107,13 +113,16 @@ final class FirewallTrial {
         }
     }
 
-    /** Where the operator's session is not affected, only this notices rules that cut the ring. */
+    /**
+     * Rolls the rules back if a link goes down. If the operator's own session keeps working, nothing else would notice
+     * rules that cut a link.
+     */
     private static void watch(Target ring, List<String> downBefore, Duration noticeTime, Trial trial)
             throws IOException, CommandFailure {
         Instant shows = Instant.now().plus(noticeTime);
         if (shows.plusSeconds(GRACE_SECONDS).isAfter(trial.end())) {
-            System.err.println("quorate: the links are not watched: a cut one shows only after "
-                    + Words.duration(noticeTime.toMillis()) + ", too late for this trial");
+            System.err.println("quorate: the links are not watched: a blocked link is detected only after "
+                    + Words.duration(noticeTime.toMillis()) + ", which is too close to the rollback");
             return;
         }
         System.out.println("Watching the links for " + Words.duration(noticeTime.toMillis()) + ".");
@@ -132,13 +141,13 @@ final class FirewallTrial {
         });
         if (!holds) {
             boolean _ = trial.takeBack();
-            throw new CommandFailure(
-                    Words.all(lost) + ", so the former rules are back. Is the file the one that the ring runs with?");
+            throw new CommandFailure(Words.all(lost) + ", so the previous rules were restored."
+                    + " Check that the file is the corosync.conf that the cluster is using.");
         }
         System.out.println("No link went down.");
     }
 
-    /** Waits for the answer only as long as it is of use. */
+    /** Asks a question and returns whether the answer is yes. It stops waiting when {@code isOfUse} becomes false. */
     private boolean isYes(String question, BooleanSupplier isOfUse) throws IOException {
         System.out.print(question);
         System.out.flush();

@@ -14,13 +14,16 @@ import org.quorate.daemon.control.LinkStatus;
 import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.diagnosis.fact.Words;
 
-/** Whether this node reaches the others: link by link with knet, else by the ring's members, as only knet has heartbeats. */
+/**
+ * Determines whether this node reaches the others. With knet it checks each link. The other transports have no
+ * heartbeats, so it checks the membership instead.
+ */
 final class RingReach {
     private static final Duration BUDGET = Duration.ofSeconds(5);
 
     private RingReach() {}
 
-    /** What does not work, such as {@code link 0 to pve2 (node 2)}. */
+    /** Returns the links that are down, such as {@code link 0 to pve2 (node 2)}. */
     static List<String> down(Target target) throws CommandFailure {
         try (ClusterAccess access = target.connect(BUDGET)) {
             LinkStatus status = access.linkStatus();
@@ -45,7 +48,7 @@ final class RingReach {
         }
     }
 
-    /** Until a link that has just been cut shows as down. */
+    /** Returns how long it takes until a link that has just been blocked is reported as down. */
     static Duration noticeTime(ClusterConfiguration cluster) {
         if (cluster.transport() != Transport.KNET) {
             return Duration.ofMillis(1000L

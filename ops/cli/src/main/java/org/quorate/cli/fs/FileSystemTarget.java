@@ -16,20 +16,20 @@ import org.quorate.pmxcfs.control.RefusedException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that say which file system. */
+/** The options that select a running pmxcfs or its database. */
 final class FileSystemTarget {
     @Option(
             names = "--socket",
             paramLabel = "FILE",
-            description = "Control socket of pmxcfs (that of the machine's own: /run/pve-cluster/control.sock).")
+            description = "The control socket of pmxcfs (the machine's own is /run/pve-cluster/control.sock).")
     private @Nullable Path socket;
 
     @Option(
             names = "--node",
             paramLabel = "N",
             description =
-                    "Node N of the local cluster made by 'quorate up'. Default: the machine's own file system if the"
-                            + " machine belongs to a cluster, else that of the first node that runs.")
+                    "Use node N of the local test cluster ('quorate up'). Default: the machine's own pmxcfs if the"
+                            + " machine belongs to a cluster, otherwise the first running test node.")
     private @Nullable Integer node;
 
     @Mixin
@@ -41,14 +41,14 @@ final class FileSystemTarget {
             names = "--database",
             paramLabel = "FILE",
             description =
-                    "Read this data base, of a pmxcfs that does not run, for example /var/lib/pve-cluster/config.db.")
+                    "Read the database of a pmxcfs that is not running, for example /var/lib/pve-cluster/config.db.")
     private @Nullable Path database;
 
-    /** The running file system. */
+    /** Connects to the running pmxcfs. */
     FileSystemClient connect() throws IOException, CommandFailure {
         if (database != null) {
-            throw new IOException(
-                    "a data base is only read, by ls, cat, log PATH, show, export, backup and verify: leave out --database");
+            throw new IOException("--database is read-only and works only with ls, cat,"
+                    + " log PATH, show, export, backup and verify; leave it out");
         }
         return running();
     }
@@ -66,29 +66,32 @@ final class FileSystemTarget {
         } catch (IOException e) {
             boolean machines = chosen.equals(machine.filesSocket());
             throw new IOException(
-                    "no pmxcfs of ours at " + chosen + " (" + e.getMessage() + "): is 'quorate pmxcfs' running here?"
-                            + (machines ? local.insteadOfMachine() : ""),
+                    "cannot connect to Quorate's pmxcfs at " + chosen + " (" + e.getMessage()
+                            + "): is 'quorate pmxcfs' running here?" + (machines ? local.insteadOfMachine() : ""),
                     e);
         }
     }
 
-    /** Whether the machine's own is meant: as for the ring's state, unless it has none and a local cluster runs. */
+    /**
+     * Returns whether the machine's own pmxcfs is meant. It is the default, unless the machine has no cluster and a
+     * local cluster is running.
+     */
     private boolean isMachines() throws CommandFailure {
         return node == null && !local.isChosen() && (machine.exists() || !local.isRunning());
     }
 
-    /** Of the node of the local cluster that is meant. */
+    /** Returns the pmxcfs of the selected node of the local cluster. */
     private LocalFiles files() throws CommandFailure {
         return (node == null ? local.firstRunning() : LocalCluster.node(local.playground(), node)).files();
     }
 
-    /** The data base of a process that is to be restored: the one that was named, the node's, or the machine's. */
+    /** Returns the database to restore: the one that was named, the selected node's, or the machine's. */
     Path database() throws CommandFailure {
         if (database != null) {
             return database;
         }
         if (node == null && local.isChosen()) {
-            throw new CommandFailure(ExitCode.USAGE, "each node of a local cluster has a data base: add --node N");
+            throw new CommandFailure(ExitCode.USAGE, "each node of a local cluster has its own database; add --node N");
         }
         return node == null ? machine.filesDatabase() : files().database();
     }
@@ -97,7 +100,7 @@ final class FileSystemTarget {
     Path databaseInUse() throws IOException, RefusedException, CommandFailure {
         if (database != null) {
             if (!Files.isReadable(database)) {
-                throw new IOException(database + " is not there or may not be read");
+                throw new IOException(database + " does not exist or is not readable");
             }
             return database;
         }
@@ -111,18 +114,21 @@ final class FileSystemTarget {
         }
     }
 
-    /** The process of {@link #database}, if it runs and answers. */
+    /**
+     * Returns a view of the pmxcfs that uses {@link #database}, or {@code null} if it is not running or does not
+     * answer.
+     */
     @Nullable
     TreeView runningView() {
         try {
             return TreeView.of(node == null ? connect(socket == null ? machine.filesSocket() : socket) : running());
         } catch (IOException | CommandFailure none) {
-            // the original's, or one that has been given another directory for its socket
+            // It may be the pmxcfs of Proxmox VE, or one whose socket is in another directory.
             return null;
         }
     }
 
-    /** What is to be read. */
+    /** Returns the tree to read: that of the named database, or of the running pmxcfs. */
     TreeView view() throws IOException, RefusedException, CommandFailure {
         return database == null ? TreeView.of(connect()) : TreeView.stored(database);
     }

@@ -26,13 +26,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate fs}: the cluster file system without its mount. */
+/** {@code quorate fs}: accesses the cluster file system without its mount. */
 @Command(
         name = "fs",
         description = {
-            "Look into the cluster file system and change it, without its mount.",
-            "Through the running pmxcfs of this machine; ls, cat, log, show, export, backup and verify also read a data base"
-                    + " (--database)."
+            "Read and change the cluster file system (/etc/pve) without using its mount.",
+            "The commands use the running pmxcfs of this machine."
+                    + " ls, cat, log, show, export, backup and verify can also read" + " a database file (--database)."
         },
         subcommands = {
             FsCommand.Ls.class,
@@ -60,7 +60,7 @@ public final class FsCommand implements Callable<Integer> {
         return ExitCode.USAGE;
     }
 
-    /** Paths are given as below the mount, with or without a slash in front. */
+    /** Returns the path relative to the mount. The user may give it with or without a leading slash. */
     private static String path(String given) {
         String path = given;
         while (path.startsWith("/")) {
@@ -77,7 +77,7 @@ public final class FsCommand implements Callable<Integer> {
         void from(TreeView view) throws IOException, RefusedException, CommandFailure;
     }
 
-    /** What the commands have in common: which tree, and how it is said what went wrong. */
+    /** The base class of the subcommands. It selects the file system and reports errors. */
     abstract static class OnTree implements Callable<Integer> {
         @Mixin
         private final FileSystemTarget target = new FileSystemTarget();
@@ -104,17 +104,21 @@ public final class FsCommand implements Callable<Integer> {
     /** {@code quorate fs ls}. */
     @Command(
             name = "ls",
-            description = "List a directory: size, time, version of the last change, node that made it, name.")
+            description = "List a directory, with each entry's size and the time, version and node of its last change.")
     static final class Ls extends OnTree {
-        @Parameters(arity = "0..1", paramLabel = "PATH", defaultValue = "", description = "Default: the top.")
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "PATH",
+                defaultValue = "",
+                description = "Default: the root directory.")
         private String path = "";
 
         @Option(
                 names = {"-R", "--recursive"},
-                description = "With all that is below.")
+                description = "Include all subdirectories.")
         private boolean recursive;
 
-        @Option(names = "--json", description = "One JSON document.")
+        @Option(names = "--json", description = "Print one JSON document instead of text.")
         private boolean json;
 
         @Override
@@ -143,16 +147,16 @@ public final class FsCommand implements Callable<Integer> {
     }
 
     /** {@code quorate fs put}. */
-    @Command(name = "put", description = "Make or replace a file as a whole: nobody ever sees a part of it.")
+    @Command(name = "put", description = "Create or replace a file atomically.")
     static final class Put extends OnTree {
-        @Parameters(index = "0", paramLabel = "PATH", description = "File of the tree.")
+        @Parameters(index = "0", paramLabel = "PATH", description = "The path below /etc/pve.")
         private String path = "";
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "FILE",
-                description = "Content (default: standard input).")
+                description = "The local file with the content (default: standard input).")
         private @Nullable Path file;
 
         @Override
@@ -161,7 +165,7 @@ public final class FsCommand implements Callable<Integer> {
             try {
                 content = file == null ? System.in.readAllBytes() : Files.readAllBytes(file);
             } catch (NoSuchFileException missing) {
-                throw new CommandFailure(file + " is not there");
+                throw new CommandFailure(file + " does not exist");
             } catch (IOException unreadable) {
                 throw new CommandFailure("cannot read the content: " + unreadable.getMessage());
             }
@@ -170,7 +174,7 @@ public final class FsCommand implements Callable<Integer> {
     }
 
     /** {@code quorate fs mkdir}. */
-    @Command(name = "mkdir", description = "Make a directory.")
+    @Command(name = "mkdir", description = "Create a directory.")
     static final class Mkdir extends OnTree {
         @Parameters(paramLabel = "PATH", description = "Directory.")
         private String path = "";
@@ -200,7 +204,7 @@ public final class FsCommand implements Callable<Integer> {
     /** {@code quorate fs mv}. */
     @Command(name = "mv", description = "Move a file or an empty directory; an existing file is replaced.")
     static final class Mv extends OnTree {
-        @Parameters(index = "0", paramLabel = "FROM", description = "What.")
+        @Parameters(index = "0", paramLabel = "FROM", description = "The file or directory to move.")
         private String from = "";
 
         @Parameters(index = "1", paramLabel = "TO", description = "Its new path.")
@@ -215,24 +219,28 @@ public final class FsCommand implements Callable<Integer> {
     /** {@code quorate fs lock}. */
     @Command(
             name = "lock",
-            description = "Run a command while holding a lock of the cluster; the status is the command's."
-                    + " The lock is renewed meanwhile; should this process be killed, others may take it after 120 s.")
+            description = "Run a command while holding a cluster-wide lock, and exit with the command's status."
+                    + " The lock is renewed while the command runs."
+                    + " If this process is killed, others can take the lock after 120 s.")
     static final class Lock extends OnTree {
         @Option(
                 names = "--timeout",
                 paramLabel = "SECONDS",
                 defaultValue = "10",
-                description = "How long to wait for it (default 10).")
+                description = "How long to wait for the lock (default 10).")
         private int timeout = 10;
 
-        @Parameters(index = "0", paramLabel = "NAME", description = "Of the lock, a directory below priv/lock.")
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME",
+                description = "The name of the lock, which is a directory below priv/lock.")
         private String name = "";
 
         @Parameters(
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "COMMAND",
-                description = "Behind --, with its arguments.")
+                description = "The command and its arguments, after --.")
         private List<String> command = List.of();
 
         @Override
@@ -240,13 +248,15 @@ public final class FsCommand implements Callable<Integer> {
             int[] status = new int[1];
             int _ = run(client -> {
                 if (name.isEmpty() || name.contains("/")) {
-                    throw new CommandFailure(ExitCode.USAGE, "a lock's name has no slash: '" + name + "'");
+                    throw new CommandFailure(
+                            ExitCode.USAGE, "a lock name must not be empty or contain a slash: '" + name + "'");
                 }
                 LockHolder holder = new LockHolder(
                         client, name, LockHolder.RENEWAL, warning -> System.err.println("quorate: " + warning));
                 if (!holder.take(timeout)) {
                     throw new CommandFailure(
-                            ExitCode.TIMEOUT, "lock '" + name + "' is held by another for " + timeout + " s");
+                            ExitCode.TIMEOUT,
+                            "lock '" + name + "' is still held by another process after " + timeout + " s");
                 }
                 status[0] = holder.runAndRelease(command);
             });
@@ -258,29 +268,36 @@ public final class FsCommand implements Callable<Integer> {
     @Command(
             name = "log",
             description = {
-                "Print the versions of a file or directory, the newest first, as far as they are kept.",
-                "Without a path: the cluster log, as JSON."
+                "List the stored versions of a file or directory, newest first.",
+                "Without a path, print the cluster log as JSON."
             })
     static final class Log extends OnTree {
-        @Parameters(arity = "0..1", paramLabel = "PATH", description = "Whose versions; it need not be there any more.")
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "PATH",
+                description = "The file or directory. It may have been deleted.")
         private @Nullable String path;
 
-        @Option(names = "-n", paramLabel = "COUNT", defaultValue = "50", description = "How many at most (default 50).")
+        @Option(
+                names = "-n",
+                paramLabel = "COUNT",
+                defaultValue = "50",
+                description = "The maximum number of entries (default 50).")
         private int count = 50;
 
         @Option(
                 names = {"-p", "--diff"},
-                description = "With the lines that changed.")
+                description = "Also show the lines that changed.")
         private boolean diff;
 
-        @Option(names = "--json", description = "One JSON document.")
+        @Option(names = "--json", description = "Print one JSON document instead of text.")
         private boolean json;
 
         @Option(
                 names = "--user",
                 paramLabel = "USER",
                 defaultValue = "",
-                description = "Of the cluster log, what this user did only.")
+                description = "Show only this user's entries of the cluster log.")
         private String user = "";
 
         @Override
@@ -300,11 +317,14 @@ public final class FsCommand implements Callable<Integer> {
     @Command(
             name = "show",
             description = {
-                "Print a file as it was: 'show PATH@VERSION', with a version of 'fs log PATH' or any other of the tree.",
-                "Brings back a deleted file: quorate fs show PATH@VERSION | quorate fs put PATH"
+                "Print an earlier version of a file. VERSION is a version"
+                        + " from 'fs log PATH', or any other version of the file system.",
+                "To restore a deleted file: quorate fs show PATH@VERSION | quorate fs put PATH"
             })
     static final class Show extends OnTree {
-        @Parameters(paramLabel = "PATH@VERSION", description = "Which file, and as of which version of the tree.")
+        @Parameters(
+                paramLabel = "PATH@VERSION",
+                description = "The file, and the file system version at which to read it.")
         private String what = "";
 
         @Override
@@ -322,9 +342,11 @@ public final class FsCommand implements Callable<Integer> {
     }
 
     /** {@code quorate fs export}. */
-    @Command(name = "export", description = "Copy the whole tree into a new directory.")
+    @Command(name = "export", description = "Copy all files into a new directory.")
     static final class Export extends OnTree {
-        @Parameters(paramLabel = "DIR", description = "Directory, which must not exist. Only its owner can enter it.")
+        @Parameters(
+                paramLabel = "DIR",
+                description = "The directory to create. It must not exist, and only its owner gets access.")
         private Path directory = Path.of("");
 
         @Override
@@ -339,10 +361,10 @@ public final class FsCommand implements Callable<Integer> {
     /** {@code quorate fs import}. */
     @Command(
             name = "import",
-            description = "Copy a directory's files into the tree. What is equal already is not written;"
-                    + " what is only in the tree stays.")
+            description = "Copy a directory's files into the cluster file system. Identical files are skipped,"
+                    + " and files that exist only in the cluster are kept.")
     static final class Import extends OnTree {
-        @Option(names = "--dry-run", description = "Only say what would be written.")
+        @Option(names = "--dry-run", description = "Only show what would be written.")
         private boolean dryRun;
 
         @Parameters(paramLabel = "DIR", description = "Directory.")
@@ -362,10 +384,11 @@ public final class FsCommand implements Callable<Integer> {
     @Command(
             name = "backup",
             description =
-                    "Write the whole tree, as it is at one moment, into a data base file that a pmxcfs, the original's"
-                            + " or ours, takes as its config.db. An existing file is replaced when the new one has been checked.")
+                    "Write a consistent snapshot of all files to a database file."
+                            + " Both Quorate's pmxcfs and that of Proxmox VE"
+                            + " can use it as config.db. An existing file is replaced only after the new one has been verified.")
     static final class Backup extends OnTree {
-        @Parameters(paramLabel = "FILE", description = "The backup. Only its owner can read it.")
+        @Parameters(paramLabel = "FILE", description = "The backup file. Only its owner can read it.")
         private Path file = Path.of("");
 
         @Override
@@ -387,35 +410,39 @@ public final class FsCommand implements Callable<Integer> {
     @Command(
             name = "restore",
             description = {
-                "Put a backup in the place of the data base of a pmxcfs that does not run (--database, --node; default"
-                        + " /var/lib/pve-cluster/config.db). What was there is kept under another name.",
-                "In a cluster the node takes the newest tree of the nodes it joins, and what was restored is gone if"
-                        + " theirs is newer. Either restore on all nodes while none runs, or on one with --newer-than.",
-                "Single files are better brought back into the running tree: 'quorate fs export --database FILE DIR',"
+                "Replace the database of a stopped pmxcfs with a backup (--database, --node; default"
+                        + " /var/lib/pve-cluster/config.db). The old database is kept under another name.",
+                "When the node rejoins a cluster, the newest version of"
+                        + " the files wins, so the restored files are lost if the"
+                        + " other nodes have a newer version. Either restore on all nodes while pmxcfs is stopped on all of them,"
+                        + " or restore on one node with --newer-than.",
+                "To restore single files, keep pmxcfs running: use 'quorate fs export --database FILE DIR',"
                         + " then 'quorate fs put' or 'quorate fs import'."
             })
     static final class Restore implements Callable<Integer> {
         @Mixin
         private final FileSystemTarget target = new FileSystemTarget();
 
-        @Option(names = "--dry-run", description = "Only say what would change; also while pmxcfs runs.")
+        @Option(
+                names = "--dry-run",
+                description = "Only show what would change. This also works while pmxcfs is running.")
         private boolean dryRun;
 
         @Option(
                 names = "--newer-than",
                 paramLabel = "VERSION",
-                description =
-                        "Give the restored tree a version above this one, the largest that 'quorate fs verify' tells"
-                                + " on the other nodes: then they take it when this node joins.")
+                description = "Give the restored files a version above VERSION,"
+                        + " so that the other nodes adopt them when this node joins."
+                        + " Use the highest version that 'quorate fs verify' shows on the other nodes.")
         private @Nullable Long newerThan;
 
-        @Parameters(paramLabel = "FILE", description = "The backup.")
+        @Parameters(paramLabel = "FILE", description = "The backup file.")
         private Path file = Path.of("");
 
         @Override
         public Integer call() throws CommandFailure {
             if (newerThan != null && newerThan < 0) {
-                throw new CommandFailure(ExitCode.USAGE, "a version is not negative: " + newerThan);
+                throw new CommandFailure(ExitCode.USAGE, "a version cannot be negative: " + newerThan);
             }
             Restoration restoration = new Restoration(target.database(), newerThan);
             try {
@@ -431,7 +458,7 @@ public final class FsCommand implements Callable<Integer> {
     }
 
     /** {@code quorate fs watch}. */
-    @Command(name = "watch", description = "Print what changes in the tree, a line each, until it is interrupted.")
+    @Command(name = "watch", description = "Print a line for each change, until interrupted.")
     static final class Watch extends OnTree {
         private static final int PAUSE_MILLIS = 500;
 
@@ -439,7 +466,7 @@ public final class FsCommand implements Callable<Integer> {
                 arity = "0..1",
                 paramLabel = "PATH",
                 defaultValue = "",
-                description = "Directory (default: the top).")
+                description = "Directory (default: the root directory).")
         private String path = "";
 
         @Override
@@ -458,11 +485,12 @@ public final class FsCommand implements Callable<Integer> {
     /** {@code quorate fs verify}. */
     @Command(
             name = "verify",
-            description =
-                    "Check a data base as a start does (--database), or tell the running tree's checksum: nodes whose"
-                            + " trees have one version have one checksum. Status 2 if the node is not quorate.")
+            description = "Verify a database file as pmxcfs does at startup (--database),"
+                    + " or print the checksum of the running file"
+                    + " system. Nodes with the same version must have the same checksum."
+                    + " Exit status 2 if the node is not quorate.")
     static final class Verify extends OnTree {
-        @Option(names = "--json", description = "One JSON document.")
+        @Option(names = "--json", description = "Print one JSON document instead of text.")
         private boolean json;
 
         @Override

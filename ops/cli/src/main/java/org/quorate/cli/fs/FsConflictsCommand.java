@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
         name = "conflicts",
         description = {
             "List and restore the changes that this node lost when the cluster's files replaced its own.",
-            "A node keeps a copy of its tree before that happens, for example after local mode or a split brain. This command"
+            "A node keeps a copy of its files (a kept tree) before that happens,"
+                    + " for example after local mode or a split brain. This command"
                     + " compares the kept tree with the current one, and shows which side changed each path."
         })
 final class FsConflictsCommand implements Callable<Integer> {

@@ -26,7 +26,7 @@ import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.tools.output.JsonDocument;
 
-/** The history of a path as people and programs read it. */
+/** Formats the stored versions of a path as text or JSON. */
 public final class HistoryText {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
@@ -44,19 +44,22 @@ public final class HistoryText {
     }
 
     /**
-     * Asks for it.
+     * Queries the versions of a path.
      *
-     * @throws RefusedException if nothing is kept of the path, and nothing is there
+     * @throws RefusedException if the path does not exist and has no stored versions
      */
     public static HistoryText of(TreeView view, String path) throws IOException, RefusedException {
         List<Version> versions = view.history(path);
         if (versions.isEmpty()) {
-            throw new RefusedException(Errno.ENOENT.number(), "'" + path + "': not there, and nothing is kept of it");
+            throw new RefusedException(
+                    Errno.ENOENT.number(), "'" + path + "': does not exist and has no stored versions");
         }
         return new HistoryText(view, path, versions, names(view));
     }
 
-    /** Names by node id, of the configuration in the tree; none without one that can be read. */
+    /**
+     * Returns the node names by id, from the corosync.conf in the tree. The map is empty if that file cannot be read.
+     */
     private static Map<Integer, String> names(TreeView view) throws IOException {
         Map<Integer, String> names = new TreeMap<>();
         try {
@@ -73,7 +76,7 @@ public final class HistoryText {
                 }
             }
         } catch (RefusedException | ConfSyntaxException unnamed) {
-            // a node by itself: ids alone have to do
+            // A standalone node has no node list, so only ids are shown.
             return names;
         }
         return names;
@@ -84,10 +87,10 @@ public final class HistoryText {
     }
 
     /**
-     * A line a version, the newest first.
+     * Formats one line per version, newest first.
      *
-     * @param most how many
-     * @param diff whether to show what changed, too
+     * @param most the maximum number of versions
+     * @param diff whether to also show the lines that changed
      */
     public String table(int most, boolean diff) throws IOException {
         StringBuilder text = new StringBuilder(
@@ -119,14 +122,14 @@ public final class HistoryText {
 
     private static String what(Version version) {
         return switch (version.kind()) {
-            case UNRECORDED -> "(how is not kept)";
-            case CREATED -> version.isDirectory() ? "directory made" : "created";
+            case UNRECORDED -> "(type of change not recorded)";
+            case CREATED -> version.isDirectory() ? "directory created" : "created";
             case WRITTEN -> "written";
             case RENAMED -> "renamed from " + version.other();
             case TOUCHED -> "time set, or written with the same content";
             case MOVED -> "renamed to " + version.other();
             case DELETED -> "deleted";
-            case RECEIVED -> "taken over from another node";
+            case RECEIVED -> "received from another node";
         };
     }
 
@@ -141,7 +144,7 @@ public final class HistoryText {
             List<String> old = lines(before);
             List<String> now = lines(after);
             if (old == null || now == null) {
-                return "  (no text)%n".formatted();
+                return "  (binary content)%n".formatted();
             }
             List<String> lines = LineDiff.unified(old, now);
             StringBuilder text = new StringBuilder();
@@ -156,7 +159,7 @@ public final class HistoryText {
         return version.kind().isGone() ? new byte[0] : view.content(path, version.version());
     }
 
-    /** Null if it is no text. */
+    /** Returns the lines of the content, or null if it is binary. */
     private static @Nullable List<String> lines(byte[] content) {
         try {
             String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
@@ -166,7 +169,7 @@ public final class HistoryText {
         }
     }
 
-    /** One document, {@code quorate.fs.history}. */
+    /** Formats one {@code quorate.fs.history} document. */
     public String json(int most) {
         ObjectNode document = JsonDocument.begin("quorate.fs.history");
         document.put("path", path);

@@ -3,19 +3,24 @@ package org.quorate.cli.fs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which lines changed from one text to another, as {@code diff -u} shows it. */
+/** Computes the difference between two texts, in the format of {@code diff -u}. */
 final class LineDiff {
     private static final int CONTEXT = 3;
 
-    /** Beyond so many pairs of lines, what is between the common beginning and end counts as replaced. */
+    /**
+     * The maximum number of line pairs to compare. Above it, everything between the common prefix and the common suffix
+     * counts as replaced.
+     */
     private static final long MOST_PAIRS = 4_000_000;
 
-    /** A line of the result: ' ' in both, '-' before only, '+' after only. */
+    /**
+     * A line of the diff. The sign is ' ' for a line in both texts, '-' for a removed line and '+' for an added line.
+     */
     private record Line(char sign, String text) {}
 
     private LineDiff() {}
 
-    /** Lines of the hunks; none if the texts are equal. */
+    /** Returns the lines of all hunks, or an empty list if the texts are equal. */
     static List<String> unified(List<String> before, List<String> after) {
         return hunks(compare(before, after));
     }
@@ -39,7 +44,7 @@ final class LineDiff {
         return lines;
     }
 
-    /** By the longest common subsequence. */
+    /** Compares the lines by their longest common subsequence. */
     private static void compareMiddle(List<String> before, List<String> after, List<Line> lines) {
         boolean isLarge = (long) before.size() * after.size() > MOST_PAIRS;
         int[][] common = isLarge ? new int[0][0] : new int[before.size() + 1][after.size() + 1];
@@ -98,7 +103,10 @@ final class LineDiff {
         return text;
     }
 
-    /** Behind the last change that is near enough to the one before it, and its context. */
+    /**
+     * Returns the index after a hunk. The hunk includes every change that is close enough to the previous one, and the
+     * trailing context.
+     */
     private static int endOfHunk(List<Line> lines, int change) {
         int last = change;
         for (int i = change; i < lines.size() && i <= last + 2 * CONTEXT + 1; i++) {

@@ -17,14 +17,14 @@ import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.TreeReport;
 import org.quorate.tools.output.JsonDocument;
 
-/** Entries and reports as people and programs read them. */
+/** Formats directory listings and verification reports as text or JSON. */
 public final class TreeText {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private TreeText() {}
 
-    /** A line an entry under a heading. */
+    /** Formats a heading and one line per entry. */
     public static String table(List<Listing.Line> lines) {
         StringBuilder text =
                 new StringBuilder("%8s  %-19s  %8s  %5s  %s%n".formatted("size", "changed", "version", "node", "path"));
@@ -40,7 +40,7 @@ public final class TreeText {
         return text.toString();
     }
 
-    /** One document, {@code quorate.fs.entries}. */
+    /** Formats one {@code quorate.fs.entries} document. */
     public static String json(List<Listing.Line> lines) {
         ObjectNode document = JsonDocument.begin("quorate.fs.entries");
         ArrayNode entries = document.putArray("entries");
@@ -56,7 +56,7 @@ public final class TreeText {
         return SurrogateEscape.inJson(document + "\n");
     }
 
-    /** What became of a tree, a line each. */
+    /** Returns one line for each difference between two listings. */
     public static List<String> changes(Map<String, Listing.Line> before, Map<String, Listing.Line> now) {
         List<String> lines = new ArrayList<>();
         Map<Long, String> byVersion = new TreeMap<>(Long::compareUnsigned);
@@ -82,10 +82,11 @@ public final class TreeText {
         return lines;
     }
 
-    /** What a check found. */
+    /** Formats the result of {@code quorate fs verify}. */
     public static String report(TreeReport report, boolean isRunning) {
-        String state =
-                !isRunning ? "intact: a start takes it" : report.quorate() ? "quorate" : "NOT QUORATE: read-only";
+        String state = !isRunning
+                ? "intact: pmxcfs can start with it"
+                : report.quorate() ? "quorate" : "NOT QUORATE: read-only";
         return "state     %s%nversion   %s%nentries   %d%nbytes     %d%nchecksum  %s%n"
                 .formatted(
                         state,
@@ -95,7 +96,7 @@ public final class TreeText {
                         report.checksum());
     }
 
-    /** The same as one document, {@code quorate.fs.state}. */
+    /** Formats the result of {@code quorate fs verify} as one {@code quorate.fs.state} document. */
     public static String json(TreeReport report, boolean isRunning) {
         ObjectNode document = JsonDocument.begin("quorate.fs.state");
         document.put("running", isRunning);

@@ -9,12 +9,12 @@ import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.RefusedException;
 
-/** Tells what changes in a tree. */
+/** Polls the cluster file system and reports each change. */
 public final class TreeWatcher {
-    /** What passes between two looks. */
+    /** The wait between two polls. */
     @FunctionalInterface
     public interface Pause {
-        /** Waits; false to end. */
+        /** Waits, and returns whether to poll again. */
         boolean next() throws IOException, RefusedException, InterruptedException;
     }
 
@@ -26,7 +26,7 @@ public final class TreeWatcher {
         this.path = path;
     }
 
-    /** Looks again after each pause. */
+    /** Polls after each pause, and passes a line for each change to {@code lines}. */
     public void run(Pause pause, Consumer<String> lines) throws IOException, RefusedException, InterruptedException {
         Map<String, Listing.Line> before = look();
         while (pause.next()) {

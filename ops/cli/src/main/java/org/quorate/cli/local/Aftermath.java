@@ -8,20 +8,20 @@ import org.quorate.cli.playground.Playground;
 import picocli.CommandLine.Option;
 
 /**
- * What a command brings about on the nodes that run. They need up to 8 s to notice a loss and agree on a new
- * membership; whoever looks earlier sees the old one.
+ * Waits for the running nodes to react to a command. They need up to 8 s to detect a lost node and agree on a new
+ * membership, and until then they report the old one.
  */
 final class Aftermath {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    @Option(names = "--no-wait", description = "Return at once, not when the other nodes have noticed (up to 8 s).")
+    @Option(names = "--no-wait", description = "Return immediately, without waiting up to 8 s for the new membership.")
     private boolean noWait;
 
     /**
-     * Waits and tells what has changed.
+     * Waits until the nodes have settled, and prints what has changed.
      *
-     * @param before from before the command
-     * @param end whether nothing more is to come
+     * @param before the state before the command
+     * @param end whether a state is the expected final one
      */
     void show(Playground playground, Observation before, Predicate<Observation> end) throws InterruptedException {
         System.out.flush();
@@ -39,7 +39,7 @@ final class Aftermath {
             TimeUnit.MILLISECONDS.sleep(100);
             now = Observation.of(playground);
         }
-        // which of them is gone the command has said
+        // The command has already printed which node it stopped.
         now.sinceWithoutStops(before).forEach(System.out::println);
     }
 }

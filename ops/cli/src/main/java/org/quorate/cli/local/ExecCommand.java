@@ -21,9 +21,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "exec",
         description = {
-            "Run a program for which a node of the local cluster is the machine's daemon: corosync's own tools, and any other"
-                    + " that uses libcpg, libquorum, libcmap and the like. Without it they never meet a local cluster.",
-            "It runs in a mount name space of its own, where new files in /etc, /run and /tmp are private."
+            "Run a program against a node of the local test cluster,"
+                    + " as if that node were the machine's corosync. This works for"
+                    + " corosync's own tools and for any program that uses libcpg, libquorum, libcmap and the like,"
+                    + " which otherwise cannot reach a test node.",
+            "The program runs in its own mount namespace, where new files in /etc, /run and /tmp are private."
         })
 public final class ExecCommand implements Callable<Integer> {
     private static final String SCRIPT = "exec.sh";
@@ -38,20 +40,21 @@ public final class ExecCommand implements Callable<Integer> {
             index = "1..*",
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "With its arguments (default: a shell).")
+            description = "The program and its arguments (default: a shell).")
     private List<String> command = List.of();
 
     @Override
     public Integer call() throws CommandFailure {
         if (!command.isEmpty() && command.getFirst().startsWith("-")) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "options stand before the node: quorate exec " + command.getFirst() + " ... " + id);
+                    ExitCode.USAGE,
+                    "options must come before the node id: quorate exec " + command.getFirst() + " ... " + id);
         }
         LocalNode node = LocalCluster.node(local.playground(), id);
         ProcessHandle _ = local.daemon(node);
         List<String> words = new ArrayList<>(List.of("unshare", "--mount"));
         if (!Playground.isRoot()) {
-            // who is not root may mount where he seems to be
+            // An unprivileged user may mount in a user namespace in which it is mapped to root.
             words.add("--map-root-user");
         }
         words.addAll(List.of("sh", "-c", script(), "quorate", node.directory().toString()));
@@ -60,13 +63,12 @@ public final class ExecCommand implements Callable<Integer> {
         try {
             throw Execution.become(words);
         } catch (PosixException missing) {
-            throw new CommandFailure("cannot run unshare, of the package util-linux: " + missing.errnoText());
+            throw new CommandFailure("cannot run unshare (from the package util-linux): " + missing.errnoText());
         }
     }
 
     private static List<String> shell(LocalNode node) {
-        System.err.println(
-                "quorate: for programs of this shell " + node.name() + " is the machine's daemon; 'exit' ends it");
+        System.err.println("quorate: programs in this shell connect to " + node.name() + "; type 'exit' to leave it");
         String shell = System.getenv("SHELL");
         return List.of(shell == null || shell.isEmpty() ? "sh" : shell);
     }

@@ -27,7 +27,7 @@ public final class NodeCommands {
     private NodeCommands() {}
 
     /** {@code quorate start N}. */
-    @Command(name = "start", description = "Start a stopped or killed node of the local cluster.")
+    @Command(name = "start", description = "Start a stopped or killed node of the local test cluster.")
     public static final class Start implements Callable<Integer> {
         /** The same wait as in {@code quorate up}. On a busy machine, a JVM can take more than ten seconds to start. */
         private static final Duration PATIENCE = UpCommand.QUORUM_PATIENCE;
@@ -43,7 +43,7 @@ public final class NodeCommands {
             LocalNode node = LocalCluster.node(local.playground(), id);
             if (node.process().isPresent()) {
                 if (!node.files().wasStarted() || node.files().process().isPresent()) {
-                    throw new CommandFailure(ExitCode.ALREADY_UP, node.name() + " runs already");
+                    throw new CommandFailure(ExitCode.ALREADY_UP, node.name() + " is already running");
                 }
                 System.out.println("pmxcfs of " + node.name() + " started, process "
                         + local.startFiles(node).pid());
@@ -53,7 +53,7 @@ public final class NodeCommands {
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (System.nanoTime() < deadline) {
                 if (!started.isAlive()) {
-                    throw new CommandFailure(node.name() + " ended with status " + started.exitValue() + "; see "
+                    throw new CommandFailure(node.name() + " exited with status " + started.exitValue() + "; see "
                             + node.output() + " and " + local.command("logs " + id));
                 }
                 try (ControlClient client = node.connect(Duration.ofSeconds(1))) {
@@ -72,7 +72,7 @@ public final class NodeCommands {
         }
     }
 
-    /** Ends a node, and shows what the others make of it. */
+    /** Stops or kills a node, and shows how the other nodes react. */
     abstract static class Ending implements Callable<Integer> {
         @Mixin
         final LocalCluster local = new LocalCluster();
@@ -97,7 +97,11 @@ public final class NodeCommands {
     }
 
     /** {@code quorate stop N}. */
-    @Command(name = "stop", description = "Stop a node of the local cluster in order (SIGTERM): it tells the others.")
+    @Command(
+            name = "stop",
+            description =
+                    "Stop a node of the local test cluster cleanly (SIGTERM), so that it notifies the other nodes."
+                            + " For a real node, use 'systemctl stop corosync'.")
     public static final class Stop extends Ending {
         @Override
         void end(LocalNode node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
@@ -105,7 +109,7 @@ public final class NodeCommands {
             if (!LocalNode.stop(daemon, STOP_PATIENCE)) {
                 throw new CommandFailure(
                         ExitCode.TIMEOUT,
-                        node.name() + " has not stopped after " + STOP_PATIENCE.toSeconds() + " s; "
+                        node.name() + " has not stopped after " + STOP_PATIENCE.toSeconds() + " s; kill it with "
                                 + local.command("kill " + id));
             }
             System.out.println(node.name() + " stopped");
@@ -113,7 +117,10 @@ public final class NodeCommands {
     }
 
     /** {@code quorate kill N}. */
-    @Command(name = "kill", description = "Kill a node of the local cluster (SIGKILL): the others have to notice.")
+    @Command(
+            name = "kill",
+            description = "Kill a node of the local test cluster (SIGKILL) to simulate a crash."
+                    + " For a real node, use 'systemctl stop corosync' instead.")
     public static final class Kill extends Ending {
         @Override
         void end(LocalNode node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
@@ -126,12 +133,14 @@ public final class NodeCommands {
     }
 
     /** {@code quorate down}. */
-    @Command(name = "down", description = "Stop all nodes of the local cluster and remove its folder.")
+    @Command(name = "down", description = "Stop all nodes of the local test cluster and remove its directory.")
     public static final class Down implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();
 
-        @Option(names = "--keep", description = "Keep the folder with the logs; 'quorate up' starts it again.")
+        @Option(
+                names = "--keep",
+                description = "Keep the directory and its logs, so that 'quorate up' can restart the cluster.")
         private boolean keep;
 
         @Override
@@ -151,7 +160,10 @@ public final class NodeCommands {
     }
 
     /** {@code quorate logs N}. */
-    @Command(name = "logs", description = "Print the log of a node of the local cluster.")
+    @Command(
+            name = "logs",
+            description =
+                    "Print the log of a node of the local test cluster. For a real node, use 'journalctl -u corosync'.")
     public static final class Logs implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();

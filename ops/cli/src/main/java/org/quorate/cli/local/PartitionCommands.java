@@ -18,15 +18,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Simulated cuts of a local cluster's network: the daemons drop each other's datagrams; no rights are needed. */
+/**
+ * Simulates network partitions in a local cluster. The daemons drop each other's packets, so no privileges are needed.
+ */
 public final class PartitionCommands {
     private PartitionCommands() {}
 
     /** {@code quorate partition 1,2/3}. */
     @Command(
             name = "partition",
-            description = "Simulate a cut: nodes of different groups no longer hear each other."
-                    + " 'partition 1,2/3' cuts node 3 off; nodes not named form one more group.")
+            description = "Simulate a network partition in the local test cluster:"
+                    + " nodes in different groups cannot reach each other."
+                    + " 'partition 1,2/3' isolates node 3. Nodes that are not named form one more group.")
     public static final class Partition implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();
@@ -34,7 +37,9 @@ public final class PartitionCommands {
         @Mixin
         private final Aftermath aftermath = new Aftermath();
 
-        @Parameters(paramLabel = "GROUPS", description = "Node ids, commas inside a group, slashes between groups.")
+        @Parameters(
+                paramLabel = "GROUPS",
+                description = "Node ids, with commas inside a group and slashes between groups.")
         private String groups = "";
 
         @Override
@@ -51,12 +56,12 @@ public final class PartitionCommands {
                 }
                 block(node, cut.stream().mapToInt(Integer::intValue).toArray());
             }
-            System.out.println("cut: " + groups + " (simulated; " + local.command("heal") + " ends it)");
+            System.out.println("partitioned: " + groups + " (simulated; " + local.command("heal") + " ends it)");
             aftermath.show(playground, before, now -> now.isGrouped(id -> groupOf.getOrDefault(id, -1)));
             return ExitCode.OK;
         }
 
-        /** Node id to number of its group. */
+        /** Parses the groups, and returns the group number of each node id. */
         static Map<Integer, Integer> parse(String groups, int nodeCount) throws CommandFailure {
             Map<Integer, Integer> groupOf = new LinkedHashMap<>();
             String[] parts = groups.split("/", -1);
@@ -81,7 +86,7 @@ public final class PartitionCommands {
                     return id;
                 }
             } catch (NumberFormatException fallsThrough) {
-                // said below
+                // The error is reported below.
             }
             throw new CommandFailure(
                     ExitCode.USAGE,
@@ -90,7 +95,7 @@ public final class PartitionCommands {
     }
 
     /** {@code quorate heal}. */
-    @Command(name = "heal", description = "End all simulated cuts.")
+    @Command(name = "heal", description = "End all simulated partitions in the local test cluster.")
     public static final class Heal implements Callable<Integer> {
         @Mixin
         private final LocalCluster local = new LocalCluster();
@@ -115,7 +120,7 @@ public final class PartitionCommands {
         List<LocalNode> running = playground.running();
         if (running.isEmpty()) {
             throw new CommandFailure(
-                    "no node runs in " + playground.directory() + "; " + local.command("up") + " starts them");
+                    "no node is running in " + playground.directory() + "; " + local.command("up") + " starts them");
         }
         return running;
     }

@@ -19,7 +19,10 @@ import org.quorate.cli.target.LocalCluster;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 
-/** The cluster file system of a local cluster: started on each node, with a file written on the first and read on the last. */
+/**
+ * Starts pmxcfs on each node of a local cluster, and demonstrates replication by writing a file on the first node and
+ * reading it on the last.
+ */
 final class SharedFiles {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(40);
     private static final String FILE = "hello.txt";
@@ -34,7 +37,10 @@ final class SharedFiles {
         this.wanted = wanted;
     }
 
-    /** Starts it and prints what can be seen; what is not possible here is said, and nothing else fails by it. */
+    /**
+     * Starts pmxcfs and prints the demonstration. If a step is not possible on this machine, it prints why, and fails
+     * only if the disk is full.
+     */
     void show() throws CommandFailure, InterruptedException {
         if (!wanted) {
             return;
@@ -42,7 +48,7 @@ final class SharedFiles {
         String obstacle = LocalFiles.obstacle();
         boolean mounted = obstacle.isEmpty();
         if (!mounted) {
-            System.out.println("Shared files are not mounted: " + obstacle + ". 'quorate fs' reaches them.");
+            System.out.println("Shared files are not mounted: " + obstacle + ". Use 'quorate fs' to access them.");
         }
         List<ProcessHandle> started = new ArrayList<>();
         for (LocalNode node : playground.nodes()) {
@@ -68,9 +74,9 @@ final class SharedFiles {
             LocalNode node = playground.nodes().get(i);
             while (!node.files().isReady()) {
                 if (!started.get(i).isAlive()) {
-                    throw new IOException("pmxcfs of " + node.name() + " has ended");
+                    throw new IOException("pmxcfs of " + node.name() + " has exited");
                 }
-                pause(deadline, "pmxcfs of " + node.name() + " does not come up");
+                pause(deadline, "pmxcfs of " + node.name() + " has not started");
             }
         }
     }
@@ -92,7 +98,7 @@ final class SharedFiles {
             pause(deadline, "nothing can be written on " + first.name());
         }
         while (!content.equals(read(last, mounted))) {
-            pause(deadline, last.name() + " has not what " + first.name() + " wrote");
+            pause(deadline, last.name() + " has not received the file from " + first.name());
         }
         System.out.println("Shared files (quorate pmxcfs):");
         if (mounted) {
@@ -107,7 +113,10 @@ final class SharedFiles {
         System.out.print(stepsToTry(mounted));
     }
 
-    /** Without most nodes it is read-only; the first one stays, to look from. */
+    /**
+     * Returns commands that show the files becoming read-only without quorum. The first node stays up, so that the user
+     * can try it there.
+     */
     private String stepsToTry(boolean mounted) {
         int nodes = playground.nodes().size();
         if (nodes == 1) {
@@ -119,10 +128,10 @@ final class SharedFiles {
                 ? "echo x >" + first.files().mount().resolve("try.txt")
                 : "echo x | quorate fs put --node " + first.id() + local.option() + " try.txt";
         return """
-                Fewer than %d of the %d nodes have no quorum: files can be read then and not written. To see it:
+                With fewer than %d of the %d nodes there is no quorum, and the files are read-only. To try it:
                   $ %s
                   $ %s    # is refused
-                  $ %s    # then it is done
+                  $ %s    # now the write works
                 """.formatted(nodes / 2 + 1, nodes, onEach("kill", others), write, onEach("start", others));
     }
 

@@ -9,13 +9,13 @@ import org.quorate.cli.playground.LocalNode;
 import org.quorate.cli.playground.Playground;
 import org.quorate.cli.target.LocalCluster;
 
-/** The end of a local cluster. */
+/** Stops and removes a local cluster. */
 final class Shutdown {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private Shutdown() {}
 
-    /** Ends what runs, file systems first; how many nodes there were. */
+    /** Stops all processes, pmxcfs first, and returns the number of nodes that were running. */
     static int of(Playground playground) throws CommandFailure, InterruptedException {
         for (LocalNode node : playground.nodes()) {
             node.files().processes().forEach(ProcessHandle::destroy);
@@ -32,7 +32,7 @@ final class Shutdown {
             if (!LocalNode.stop(daemon, PATIENCE) && daemon.isAlive()) {
                 System.err.println("quorate: process " + daemon.pid() + " does not stop, killing it");
                 if (!LocalNode.kill(daemon, PATIENCE)) {
-                    throw new CommandFailure("process " + daemon.pid() + " could not be ended");
+                    throw new CommandFailure("process " + daemon.pid() + " could not be killed");
                 }
             }
         }

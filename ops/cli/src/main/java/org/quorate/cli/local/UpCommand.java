@@ -21,13 +21,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate up}: a cluster on this machine, in one folder, without root. */
+/** {@code quorate up}: starts a local test cluster in one directory, without root. */
 @Command(
         name = "up",
-        description =
-                "Start a cluster of daemons on this machine (127.0.0.1, 127.0.0.2 ...), wait for quorum and show it."
-                        + " On a terminal it goes on to show what changes; Ctrl-C leaves the nodes running."
-                        + " Everything lies in one folder, which 'quorate down' removes.")
+        description = "Start a local test cluster on this machine (127.0.0.1,"
+                + " 127.0.0.2, ...), wait for quorum and show its state."
+                + " On a terminal, keep showing changes; Ctrl-C leaves the nodes running."
+                + " All files are in one directory, which 'quorate down' removes.")
 public final class UpCommand implements Callable<Integer> {
     static final Duration QUORUM_PATIENCE = Duration.ofSeconds(60);
     private static final int DEFAULT_NODES = 3;
@@ -36,13 +36,13 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     private final LocalCluster local = new LocalCluster();
 
-    @Option(names = "--nodes", paramLabel = "N", description = "How many nodes (default 3).")
+    @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes (default 3).")
     private @Nullable Integer nodes;
 
-    @Option(names = "--links", paramLabel = "L", description = "How many links between them (default 1).")
+    @Option(names = "--links", paramLabel = "L", description = "The number of links between the nodes (default 1).")
     private @Nullable Integer links;
 
-    @Option(names = "--no-files", description = "Without the cluster file system.")
+    @Option(names = "--no-files", description = "Do not start the cluster file system.")
     private boolean noFiles;
 
     @Option(names = "--no-follow", description = "Return once there is quorum, also on a terminal.")
@@ -69,17 +69,18 @@ public final class UpCommand implements Callable<Integer> {
             return status;
         }
         if (Repetition.isTerminal() && !noFollow) {
-            System.out.println("\nWhat changes follows here; Ctrl-C ends only this view.");
+            System.out.println("\nWatching for changes. Ctrl-C stops watching and leaves the nodes running.");
             LocalCluster.follow(playground);
         }
         return status;
     }
 
-    /** Waits for quorum and prints what there is; the exit status. */
+    /** Waits for quorum, prints the state of the cluster, and returns the exit status. */
     private int show(Playground playground, List<Process> started) throws CommandFailure, InterruptedException {
         if (!awaitQuorum(playground, started)) {
             System.err.println("quorate: no quorum after " + QUORUM_PATIENCE.toSeconds()
-                    + " s; the nodes run on: see " + local.command("status --node 1") + ", " + local.command("logs 1")
+                    + " s; the nodes are still running: see " + local.command("status --node 1") + ", "
+                    + local.command("logs 1")
                     + ", " + local.command("down"));
             System.out.print(Observation.of(playground).table());
             return ExitCode.TIMEOUT;
@@ -93,21 +94,23 @@ public final class UpCommand implements Callable<Integer> {
         return status;
     }
 
-    /** A node that cannot write its state or log is of no use: ends all, so that the next 'up' begins as this one did. */
+    /**
+     * Stops all nodes and returns the error for a full disk. A node that cannot write its state or log is useless, and
+     * the next {@code quorate up} should find the same state as this one did.
+     */
     private CommandFailure withoutSpace(Playground playground, List<Process> started, boolean isNew)
             throws CommandFailure, InterruptedException {
         int _ = Shutdown.of(playground);
         for (Process process : started) {
-            // it may not have written its number
+            // The process may not have written its pid file.
             process.destroy();
             int _ = process.waitFor();
         }
         if (isNew) {
             Shutdown.remove(playground);
         }
-        return new CommandFailure(
-                "no space is left in " + local.directory() + ", which has to hold logs and data bases; "
-                        + "all nodes are ended" + (isNew ? " and their files removed" : ""));
+        return new CommandFailure("no space is left in " + local.directory() + ", which holds the logs and databases; "
+                + "all nodes were stopped" + (isNew ? " and their files removed" : ""));
     }
 
     private Playground playground() throws CommandFailure {
@@ -119,10 +122,10 @@ public final class UpCommand implements Callable<Integer> {
         if (!running.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.ALREADY_UP,
-                    running.size() + " of " + existing.nodes().size() + " nodes are up already in "
+                    running.size() + " of " + existing.nodes().size() + " nodes are already running in "
                             + existing.directory()
-                            + "; see " + local.command("status --node N") + ", add missing ones with "
-                            + local.command("start N") + ", or end all with " + local.command("down"));
+                            + "; see " + local.command("status --node N") + ", start missing ones with "
+                            + local.command("start N") + ", or stop all with " + local.command("down"));
         }
         boolean asked = nodes != null || links != null;
         if (asked && (existing.nodes().size() != nodeCount() || existing.links() != linkCount())) {
@@ -133,8 +136,8 @@ public final class UpCommand implements Callable<Integer> {
         String taken = takenAddress(existing);
         if (taken != null) {
             throw new CommandFailure(taken + ", which the stopped cluster in " + existing.directory()
-                    + " has, is in use by another program. Remove the cluster with " + local.command("down")
-                    + ": a new one takes free ports");
+                    + " needs, is in use by another program. Remove the cluster with " + local.command("down")
+                    + "; a new one chooses free ports");
         }
         System.err.println("quorate: starting the cluster in " + existing.directory() + " again");
         return existing;
@@ -159,9 +162,9 @@ public final class UpCommand implements Callable<Integer> {
             return Playground.create(directory, nodeCount(), linkCount());
         } catch (FileAlreadyExistsException other) {
             throw new CommandFailure(
-                    other.getFile() + " exists and is no local cluster; choose another folder with --dir");
+                    other.getFile() + " exists and is not a local cluster; choose another directory with --dir");
         } catch (IOException failed) {
-            throw new CommandFailure("cannot make the local cluster in " + directory + ": " + failed.getMessage());
+            throw new CommandFailure("cannot create the local cluster in " + directory + ": " + failed.getMessage());
         }
     }
 
@@ -173,7 +176,7 @@ public final class UpCommand implements Callable<Integer> {
         return links == null ? 1 : links;
     }
 
-    /** Until all nodes have one membership with quorum; fails at once when a daemon ends. */
+    /** Waits until all nodes are in one quorate membership. Fails immediately if a daemon exits. */
     private boolean awaitQuorum(Playground playground, List<Process> started)
             throws CommandFailure, InterruptedException {
         long deadline = System.nanoTime() + QUORUM_PATIENCE.toNanos();
@@ -194,7 +197,8 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private String report(LocalNode node, int exitStatus) {
-        StringBuilder text = new StringBuilder(node.name() + " ended with status " + exitStatus + "; its last lines:");
+        StringBuilder text =
+                new StringBuilder(node.name() + " exited with status " + exitStatus + "; its last log lines:");
         for (Path file : List.of(node.output(), node.log())) {
             try {
                 List<String> lines = Files.readAllLines(file);
@@ -202,10 +206,10 @@ public final class UpCommand implements Callable<Integer> {
                     text.append("\n  ").append(line);
                 }
             } catch (IOException none) {
-                // it did not come that far
+                // The node exited before it created this file.
             }
         }
-        return text.append("\nThe other nodes run on; " + local.command("down") + " ends them.")
+        return text.append("\nThe other nodes are still running; " + local.command("down") + " stops them.")
                 .toString();
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.quorate.cli.playground.Playground;
 import org.quorate.cli.target.LocalCluster;
 
-/** What {@code quorate up} says at its end: commands that can be typed as they stand. */
+/** The hints that {@code quorate up} prints at the end: commands that can be copied and run as they are. */
 final class UpHints {
     private final LocalCluster local;
     private final Playground playground;
@@ -20,7 +20,7 @@ final class UpHints {
     public String toString() {
         int nodes = playground.nodes().size();
         StringBuilder text = new StringBuilder("Files:   " + playground.directory() + "\n");
-        // with a node: without one the machine's own cluster is meant, if there is one
+        // Name a node, because otherwise the commands would address the machine's own cluster, if it has one.
         text.append(line("Look:", "status --node 1", "links --node 1", "logs 1"));
         if (nodes > 1) {
             String all = playground.nodes().stream()
@@ -28,14 +28,14 @@ final class UpHints {
                     .map(each -> Integer.toString(each.id()))
                     .collect(Collectors.joining(","));
             text.append(line("Try:", "kill " + nodes, "start " + nodes, "partition " + all + "/" + nodes, "heal"));
-            text.append("         %d of %d nodes have quorum, fewer have not: then nothing can be changed.%n"
+            text.append("         Quorum needs %d of %d nodes. With fewer, nothing can be changed.%n"
                     .formatted(nodes / 2 + 1, nodes));
         }
         text.append(line("C tools:", "exec" + local.option() + " 1 corosync-quorumtool -s"));
         return text.append(line("Stop:", "down")).toString();
     }
 
-    /** On one line, or on one each if they are long. */
+    /** Formats the commands on one line or, if they need {@code --dir}, on one line each. */
     private String line(String label, String... commands) {
         String suffix = label.startsWith("C ") ? "" : local.option();
         List<String> words = Arrays.stream(commands)

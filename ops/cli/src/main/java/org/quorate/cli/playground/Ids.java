@@ -5,9 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** User and group of this process and of files; -1 if unknown. */
+/** Looks up the user and group ids of this process and of files. An unknown id is -1. */
 final class Ids {
-    /** {@code /proc/self} is a link, and root's. */
+    /**
+     * This process's directory in /proc. {@code /proc/self} cannot be used, because it is a symbolic link that root
+     * owns.
+     */
     private static final Path PROCESS =
             Path.of("/proc", Long.toString(ProcessHandle.current().pid()));
 

@@ -9,20 +9,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * UDP ports of a playground's nodes, link L on the first one plus L. They are away from corosync's own from 5405 on, for the machine's
- * cluster may have a loopback address, too, and want them later; and each playground has others, whoever made it.
+ * Chooses the UDP ports of a local cluster. Link L uses the first port plus L. The ports are far from corosync's
+ * defaults (5405 and up), because the machine's own cluster may also use a loopback address and need those later. Each
+ * local cluster gets different ports, regardless of who created it.
  */
 final class LinkPorts {
     static final int FIRST = 25_405;
-    /** Below 32768, where the kernel gives ports to whoever asks for any. */
+    /** The number of port ranges. All of them are below 32768, where the kernel's ephemeral ports begin. */
     static final int CHOICES = 900;
 
     private LinkPorts() {}
 
     /**
-     * The first port of a free row for all nodes.
+     * Returns the first port of a range that is free for all nodes.
      *
-     * @param begin which of the {@link #CHOICES} is looked at first; two that look at the same time should differ
+     * @param begin which of the {@link #CHOICES} to try first; concurrent callers should pass different values
      */
     static int choose(List<LocalNode> nodes, int links, int begin) throws IOException {
         String last = "";
@@ -34,16 +35,17 @@ final class LinkPorts {
             }
             last = taken;
         }
-        throw new IOException("no free UDP ports for its links from " + FIRST + " on: " + last + " is in use, too");
+        throw new IOException(
+                "no free UDP ports for the links from " + FIRST + " upwards; " + last + " is also in use");
     }
 
-    /** An address with its port that somebody else uses, or {@code null}. */
+    /** Returns an address and port that another program is using, or {@code null} if all are free. */
     static @Nullable String taken(List<LocalNode> nodes, int links, int first) throws IOException {
         for (LocalNode node : nodes) {
             for (int link = 0; link < links; link++) {
                 InetAddress address = InetAddress.ofLiteral(node.address(link));
                 try (DatagramSocket _ = new DatagramSocket(new InetSocketAddress(address, first + link))) {
-                    // it is free
+                    // The port is free.
                 } catch (BindException used) {
                     requireLocal(address);
                     return node.address(link) + ':' + (first + link);
@@ -53,14 +55,17 @@ final class LinkPorts {
         return null;
     }
 
-    /** Java has one exception for a port that is taken and for an address that the machine lacks. */
+    /**
+     * Fails if the machine does not have the address. Java throws the same exception for that as for a port that is in
+     * use.
+     */
     private static void requireLocal(InetAddress address) throws IOException {
         try (DatagramSocket _ = new DatagramSocket(new InetSocketAddress(address, 0))) {
-            // it was the port
+            // The address exists, so the port was the problem.
         } catch (BindException none) {
             throw new IOException(
                     address.getHostAddress()
-                            + " is no address of this machine; 'ip link set lo up' starts the loopback interface",
+                            + " is not an address of this machine; 'ip link set lo up' starts the loopback interface",
                     none);
         }
     }

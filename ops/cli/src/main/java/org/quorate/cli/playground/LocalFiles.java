@@ -11,7 +11,10 @@ import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.fuse.Mount;
 import org.quorate.pmxcfs.fuse.MountException;
 
-/** The cluster file system of a node of a playground: a process beside its daemon, mounted in its folder where that is possible. */
+/**
+ * The pmxcfs of one node of a local cluster. It runs as a separate process, and is mounted in the node's directory
+ * where that is possible.
+ */
 public final class LocalFiles {
     private final LocalNode node;
     private final Path directory;
@@ -21,22 +24,22 @@ public final class LocalFiles {
         this.directory = nodeDirectory.resolve("fs");
     }
 
-    /** Where it is mounted. */
+    /** Returns the mount point. */
     public Path mount() {
         return directory.resolveSibling("pve");
     }
 
-    /** The socket of {@code quorate fs}. */
+    /** Returns the control socket, which {@code quorate fs} uses. */
     public Path socket() {
         return directory.resolve("control.sock");
     }
 
-    /** Its data base. */
+    /** Returns the database file. */
     public Path database() {
         return directory.resolve("config.db");
     }
 
-    /** What it logs. */
+    /** Returns the log file. */
     public Path log() {
         return directory.resolveSibling("pmxcfs.log");
     }
@@ -45,12 +48,12 @@ public final class LocalFiles {
         return directory.resolve("pid");
     }
 
-    /** Why it cannot be mounted on this machine by this user, or an empty string. */
+    /** Returns why this user cannot mount it on this machine, or an empty string if mounting is possible. */
     public static String obstacle() {
         return Mount.obstacle();
     }
 
-    /** The process, if it runs, also while it comes up or ends. */
+    /** Returns the process if it exists, including while it starts or exits. */
     public Optional<ProcessHandle> process() {
         return ready().or(() -> processes().stream().findFirst());
     }
@@ -84,15 +87,16 @@ public final class LocalFiles {
     }
 
     /**
-     * Starts it in a session of its own.
+     * Starts pmxcfs in its own session.
      *
      * @param launcher the {@code quorate} script
-     * @param mounted whether it is mounted, too
+     * @param mounted whether to mount it
      */
     public Process start(Path launcher, boolean mounted) throws IOException {
         Files.createDirectories(directory);
         Files.deleteIfExists(pidFile());
-        // the machine's file of this node, which the tree may change without touching the daemon's own
+        // pmxcfs gets its own copy of the node's corosync.conf, so that it can overwrite it without touching the
+        // daemon's file.
         Path configuration = directory.resolve("corosync.conf");
         if (!Files.exists(configuration)) {
             Path _ = Files.copy(node.configuration(), configuration);
@@ -123,17 +127,17 @@ public final class LocalFiles {
         return builder.start();
     }
 
-    /** Whether it has come up. */
+    /** Returns whether pmxcfs has finished starting. */
     public boolean isReady() {
         return ready().isPresent();
     }
 
-    /** Connects to it. */
+    /** Connects to the control socket. */
     public FileSystemClient connect() throws IOException {
         return FileSystemClient.connect(socket());
     }
 
-    /** Takes away what a killed process has left mounted. */
+    /** Removes the stale mount that a killed process has left behind. */
     public void takeAwayMount() throws IOException {
         try {
             Mount.takeAwayStale(mount());

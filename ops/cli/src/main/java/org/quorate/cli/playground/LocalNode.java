@@ -12,12 +12,12 @@ import java.util.concurrent.TimeoutException;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 
-/** One daemon of a playground and its files. */
+/** One daemon of a local cluster, and its files. */
 public final class LocalNode {
-    /** The directory of the services' sockets, beside the control socket. */
+    /** The name of the directory with the IPC sockets, next to the control socket. */
     public static final String CLIENT_SOCKETS = "ipc";
 
-    /** How the launcher is told what the process is called. */
+    /** The environment variable from which the launcher takes the process name. */
     static final String PROCESS_NAME = "QUORATE_PROCESS_NAME";
 
     private final int id;
@@ -36,7 +36,7 @@ public final class LocalNode {
         return "node" + id;
     }
 
-    /** Address of the link: 127.0.link.id, all on the loopback device. */
+    /** Returns the node's address on a link: 127.0.link.id, on the loopback interface. */
     public String address(int link) {
         return "127.0." + link + '.' + id;
     }
@@ -57,17 +57,17 @@ public final class LocalNode {
         return directory.resolve("corosync.log");
     }
 
-    /** What the daemon prints before and beside its log. */
+    /** Returns the file that holds the daemon's standard output and standard error. */
     public Path output() {
         return directory.resolve("output");
     }
 
-    /** The cluster file system as this node has it. */
+    /** Returns the node's pmxcfs. */
     public LocalFiles files() {
         return new LocalFiles(this, directory);
     }
 
-    /** Where clients of corosync's protocol find this node, and nowhere else. */
+    /** Returns the directory of the IPC sockets, which is the only place where corosync clients can find this node. */
     public Path clientSockets() {
         return directory.resolve(CLIENT_SOCKETS);
     }
@@ -80,7 +80,7 @@ public final class LocalNode {
         return directory.resolve("corosync.pid");
     }
 
-    /** The daemon's process, if it runs. */
+    /** Returns the daemon's process if it is running. */
     public Optional<ProcessHandle> process() {
         try {
             long pid = Long.parseLong(
@@ -91,12 +91,15 @@ public final class LocalNode {
         }
     }
 
-    /** The number may belong to another process by now: ours has its configuration file on the command line. */
+    /**
+     * Returns whether the process has this node's configuration file on its command line. The pid may have been reused
+     * by another process.
+     */
     private boolean isOurs(long pid) {
         return names(pid, configuration());
     }
 
-    /** Whether a process has a file on its command line. */
+    /** Returns whether a process has this path on its command line. */
     static boolean names(long pid, Path path) {
         return hasText(pid, path.toString());
     }
@@ -117,7 +120,7 @@ public final class LocalNode {
     }
 
     /**
-     * Starts the daemon in a session of its own, so that it outlives the terminal.
+     * Starts the daemon in its own session, so that it outlives the terminal.
      *
      * @param launcher the {@code quorate} script
      */
@@ -142,7 +145,8 @@ public final class LocalNode {
                 "--local-name",
                 name(),
                 "--allow-simulated-faults");
-        // whoever ends or watches the machine's own "corosync" does not mean this one
+        // Use another process name, so that killing or monitoring the machine's own "corosync" does not affect this
+        // process.
         builder.environment().put(PROCESS_NAME, "quorate-node");
         builder.redirectInput(Path.of("/dev/null").toFile());
         builder.redirectErrorStream(true);
@@ -150,12 +154,14 @@ public final class LocalNode {
         return builder.start();
     }
 
-    /** SIGTERM, and the wait for its effect: whether the daemon ended in time. */
+    /** Sends SIGTERM, and returns whether the daemon exited in time. */
     public static boolean stop(ProcessHandle daemon, Duration patience) throws InterruptedException {
         return daemon.destroy() && ended(daemon, patience);
     }
 
-    /** SIGKILL. The daemon's exit watcher tells the others. */
+    /**
+     * Sends SIGKILL, and returns whether the daemon exited in time. The daemon's exit watcher notifies the other nodes.
+     */
     public static boolean kill(ProcessHandle daemon, Duration patience) throws InterruptedException {
         return daemon.destroyForcibly() && ended(daemon, patience);
     }

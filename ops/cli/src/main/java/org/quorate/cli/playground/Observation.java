@@ -15,9 +15,9 @@ import org.quorate.daemon.control.ControlClient;
 import org.quorate.daemon.control.QuorumStatus;
 
 /**
- * All nodes of a playground at one time.
+ * The state of all nodes of a local cluster at one moment.
  *
- * @param rows by node id
+ * @param rows the nodes, sorted by id
  */
 public record Observation(List<Row> rows) {
     private static final Duration BUDGET = Duration.ofSeconds(1);
@@ -27,10 +27,10 @@ public record Observation(List<Row> rows) {
     }
 
     /**
-     * One node.
+     * The state of one node.
      *
-     * @param pid 0 if its daemon does not run
-     * @param status {@code null} if the daemon does not run or does not answer
+     * @param pid 0 if its daemon is not running
+     * @param status {@code null} if the daemon is not running or does not answer
      */
     public record Row(LocalNode node, long pid, @Nullable QuorumStatus status) {
         private String state() {
@@ -47,7 +47,7 @@ public record Observation(List<Row> rows) {
             return status.quorate() ? "yes" : "NO";
         }
 
-        /** Empty if it does not answer. */
+        /** Returns the ids of the members, or an empty set if the node does not answer. */
         private Set<Integer> memberIds() {
             return status == null
                     ? Set.of()
@@ -70,7 +70,7 @@ public record Observation(List<Row> rows) {
         }
     }
 
-    /** Asks every node that runs. */
+    /** Queries every running node. */
     public static Observation of(Playground playground) {
         List<Row> rows = new ArrayList<>();
         for (LocalNode node : playground.nodes()) {
@@ -88,7 +88,7 @@ public record Observation(List<Row> rows) {
         }
     }
 
-    /** Whether all nodes are quorate in the same membership of all. */
+    /** Returns whether all nodes are quorate and in one membership that includes all of them. */
     public boolean isComplete() {
         QuorumStatus first = rows.getFirst().status();
         if (first == null) {
@@ -106,7 +106,7 @@ public record Observation(List<Row> rows) {
         return true;
     }
 
-    /** Whether every node that runs answers, and none has one of these among its members. */
+    /** Returns whether every running node answers, and none of them has one of these nodes in its membership. */
     public boolean isWithout(int... nodeIds) {
         return running()
                 .allMatch(row -> !row.memberIds().isEmpty()
@@ -114,7 +114,7 @@ public record Observation(List<Row> rows) {
                                 .noneMatch(id -> row.memberIds().contains(id)));
     }
 
-    /** Whether every node that runs has all those as members that run and are in the same group, and no others. */
+    /** Returns whether the membership of every running node consists of exactly the running nodes in its group. */
     public boolean isGrouped(IntUnaryOperator groupOf) {
         return running()
                 .allMatch(row -> row.memberIds()
@@ -129,7 +129,7 @@ public record Observation(List<Row> rows) {
         return rows.stream().filter(row -> row.pid() != 0);
     }
 
-    /** A line a node under a heading. */
+    /** Formats a heading and one line per node. */
     public String table() {
         StringBuilder text = new StringBuilder();
         text.append(String.format(
@@ -149,7 +149,7 @@ public record Observation(List<Row> rows) {
         return text.toString();
     }
 
-    /** What is different from an earlier observation, a line each. */
+    /** Returns one line for each change since an earlier snapshot. */
     public List<String> since(Observation before) {
         return since(before, true);
     }

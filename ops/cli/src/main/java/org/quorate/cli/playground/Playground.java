@@ -20,19 +20,22 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.tools.corosync.Keygen;
 
 /**
- * A folder with everything a cluster of local daemons needs and writes: {@code authkey}, {@code playground.properties} and for
- * each node a folder with {@code corosync.conf}, {@code corosync.log}, {@code output}, {@code state/}, the pid file and the
- * control socket. Only its owner can enter it.
+ * The directory that holds all files of a local cluster: {@code authkey}, {@code playground.properties}, and for each
+ * node a subdirectory with {@code corosync.conf}, {@code corosync.log}, {@code output}, {@code state/}, the pid file
+ * and the control socket. Only its owner has access.
  */
 public final class Playground {
     public static final int MAX_NODES = 32;
     public static final int MAX_LINKS = 8;
 
     private static final String MARKER = "playground.properties";
-    /** What the marker is called until everything else is there. */
+    /** The name of the marker file until all other files have been written. */
     private static final String UNFINISHED = MARKER + ".new";
 
-    /** A unix socket's path has at most 107 bytes; the longest here is nodeNN/control.sock.new. */
+    /**
+     * The maximum length of the directory's path. A Unix socket path has at most 107 bytes, and the longest one here
+     * ends in nodeNN/control.sock.new.
+     */
     private static final int MAX_DIRECTORY_BYTES = 80;
 
     private final Path directory;
@@ -53,7 +56,9 @@ public final class Playground {
                 .toList();
     }
 
-    /** {@code $XDG_RUNTIME_DIR/quorate-up-UID}, or below /tmp if there is no such folder of this user's. */
+    /**
+     * Returns {@code $XDG_RUNTIME_DIR/quorate-up-UID}, or the same name in /tmp if the user has no runtime directory.
+     */
     public static Path defaultDirectory() {
         String runtime = System.getenv("XDG_RUNTIME_DIR");
         boolean own = runtime != null && !runtime.isEmpty() && Ids.userOf(Path.of(runtime)) == Ids.user();
@@ -61,14 +66,15 @@ public final class Playground {
     }
 
     /**
-     * Makes the folder with its files; nothing is started. An empty folder of the user's is taken as it is. If something fails, a full
-     * disk for example, no folder is left.
+     * Creates the directory and its files without starting anything. An empty directory that the user owns is reused.
+     * If a step fails, for example on a full disk, the directory is removed.
      */
     public static Playground create(Path directory, int nodeCount, int links) throws IOException {
         Path absolute = directory.toAbsolutePath().normalize();
         if (absolute.toString().getBytes(StandardCharsets.UTF_8).length > MAX_DIRECTORY_BYTES) {
-            throw new IOException("the path " + absolute + " is too long for unix sockets in it, choose one of at most "
-                    + MAX_DIRECTORY_BYTES + " bytes");
+            throw new IOException(
+                    "the path " + absolute + " is too long for the Unix sockets in it; choose one of at most "
+                            + MAX_DIRECTORY_BYTES + " bytes");
         }
         boolean _ = removeUnfinished(absolute);
         List<LocalNode> nodes = nodes(absolute, nodeCount);
@@ -139,27 +145,27 @@ public final class Playground {
     }
 
     /**
-     * Removes a folder that a process was making when it was killed.
+     * Removes a directory whose creation was interrupted because the process was killed.
      *
-     * @return whether there was one
-     * @throws IOException if its maker is still at it
+     * @return whether there was such a directory
+     * @throws IOException if the creating process is still running
      */
     public static boolean removeUnfinished(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath().normalize();
         Path unfinished = absolute.resolve(UNFINISHED);
-        // below /tmp the folder may be another user's, who could lead its removal elsewhere
+        // In /tmp, the directory may belong to another user, who could redirect the removal with symbolic links.
         if (!isOurs(absolute) || !Files.exists(unfinished) || Files.exists(absolute.resolve(MARKER))) {
             return false;
         }
         String maker = load(unfinished).getProperty("maker", "");
         if (maker.matches("[0-9]{1,9}") && LocalNode.names(Long.parseLong(maker), Path.of("org.quorate.launcher"))) {
-            throw new IOException("process " + maker + " is making a cluster in " + absolute + " just now");
+            throw new IOException("process " + maker + " is currently creating a cluster in " + absolute);
         }
         new Playground(absolute, List.of(), 0, 0).delete();
         return true;
     }
 
-    /** The playground in the folder, or {@code null} if there is none. */
+    /** Opens the local cluster in a directory, or returns {@code null} if there is none. */
     public static @Nullable Playground open(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath().normalize();
         if (!Files.isDirectory(absolute, LinkOption.NOFOLLOW_LINKS)) {
@@ -184,7 +190,8 @@ public final class Playground {
                     bounded(properties.getProperty("port", "5405"), 65_535));
         } catch (IllegalArgumentException damaged) {
             throw new IOException(
-                    marker + " is damaged: " + damaged.getMessage() + ". If none of its nodes runs, remove " + absolute,
+                    marker + " is damaged: " + damaged.getMessage() + ". If none of its nodes is running, remove "
+                            + absolute,
                     damaged);
         }
     }
@@ -205,7 +212,7 @@ public final class Playground {
         return value;
     }
 
-    /** Whether this process is root's. */
+    /** Returns whether this process runs as root. */
     public static boolean isRoot() {
         return Ids.user() == 0;
     }
@@ -222,22 +229,22 @@ public final class Playground {
         return nodes;
     }
 
-    /** The address with its port of a node's link that somebody else uses, or {@code null}. None of the nodes may run. */
+    /** Returns a link address and port that another program is using, or {@code null}. No node may be running. */
     public @Nullable String takenAddress() throws IOException {
         return LinkPorts.taken(nodes, links, firstPort);
     }
 
-    /** The node with the id, or {@code null}. */
+    /** Returns the node with this id, or {@code null}. */
     public @Nullable LocalNode node(int id) {
         return id >= 1 && id <= nodes.size() ? nodes.get(id - 1) : null;
     }
 
-    /** Nodes whose daemon runs. */
+    /** Returns the nodes whose daemon is running. */
     public List<LocalNode> running() {
         return nodes.stream().filter(node -> node.process().isPresent()).toList();
     }
 
-    /** Removes the folder; its daemons must have ended. */
+    /** Removes the directory. Its daemons must have exited. */
     public void delete() throws IOException {
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
             @Override

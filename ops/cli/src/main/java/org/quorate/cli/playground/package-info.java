@@ -1,4 +1,6 @@
-/** A cluster of local daemons in one throw-away folder: what {@code quorate up} makes. */
+/**
+ * The local test cluster that {@code quorate up} creates: several daemons with their files in one temporary directory.
+ */
 @NullMarked
 package org.quorate.cli.playground;
 

@@ -81,15 +81,15 @@ final class MigrationTunnel {
                     .inheritIO()
                     .redirectInput(ProcessBuilder.Redirect.PIPE)
                     .start();
-            // the command may end before its input does
+            // Copy in a separate thread, because the command may exit before its input ends.
             Thread.ofPlatform().daemon().start(() -> {
                 try {
                     socket.getInputStream().transferTo(new FlushingStream(process.getOutputStream()));
                     process.getOutputStream().close();
                 } catch (IOException e) {
                     if (e instanceof SocketException && process.isAlive()) {
-                        // it must not take a broken connection for the end of its input
-                        terminal.warn("the connection is lost: " + e.getMessage());
+                        // Kill the command, so that it does not mistake a broken connection for the end of its input.
+                        terminal.warn("the connection was lost: " + e.getMessage());
                         process.destroy();
                     }
                 }
@@ -121,6 +121,6 @@ final class MigrationTunnel {
                 reason = String.valueOf(taken.getMessage());
             }
         }
-        throw new Refusal("no port from " + FIRST_PORT + " on is free at " + address + ": " + reason);
+        throw new Refusal("no port from " + FIRST_PORT + " upwards is free on " + address + ": " + reason);
     }
 }

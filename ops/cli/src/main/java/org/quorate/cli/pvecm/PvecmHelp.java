@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.base.Spelling;
 
-/** {@code pvecm help} is the original's text to the letter; {@code --help} has Quorate's commands and options, too. */
+/**
+ * The help texts of pvecm. {@code pvecm help} prints exactly the text of Proxmox VE's pvecm; {@code --help} also covers
+ * Quorate's commands and options.
+ */
 public final class PvecmHelp {
     private static final String USAGE = "USAGE: pvecm <COMMAND> [ARGS] [OPTIONS]\n";
 
@@ -33,7 +36,7 @@ public final class PvecmHelp {
                         .sorted(Comparator.comparing(Verb::words))
                         .map(PvecmHelp::of)
                         .collect(Collectors.joining())
-                + "With --classic, or PVECM_CLASSIC=1, a command does and prints what the original's does.\n";
+                + "With --classic, or PVECM_CLASSIC=1, a command behaves and prints exactly as in Proxmox VE.\n";
     }
 
     static String of(Verb verb) {
@@ -46,14 +49,14 @@ public final class PvecmHelp {
         return of(verb).lines().findFirst().orElseThrow().substring("USAGE: ".length());
     }
 
-    /** Why a line has no command, and which there are. */
+    /** Returns the error for a command line without a valid command, followed by the available commands. */
     static String complaint(List<String> line) {
         if (line.isEmpty()) {
             return "ERROR: no command specified\n" + overview(ORIGINAL);
         }
         List<Verb> begun = Stream.of(Verb.values())
                 .filter(verb -> verb.words().startsWith(line.getFirst() + ' '))
-                // where the original knows the first word, its answer stays to the letter
+                // If Proxmox VE's pvecm knows the first word, the error must match its output exactly.
                 .filter(verb -> verb != Verb.QDEVICE_STATUS)
                 .toList();
         if (!begun.isEmpty()) {

@@ -14,7 +14,7 @@ import org.quorate.management.Operator;
 import org.quorate.management.Refusal;
 import org.quorate.management.linux.LinuxPrograms;
 
-/** The operator who has typed the command. Without a terminal, answers are lines of the standard input. */
+/** Talks to the operator who ran the command. Without a terminal, answers are read as lines from standard input. */
 final class Terminal implements Operator {
     private final boolean wantsClassic;
     private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
@@ -44,7 +44,7 @@ final class Terminal implements Operator {
         System.err.println(plain(line));
     }
 
-    /** Some of it comes from other machines. */
+    /** Replaces control characters, because some of the text comes from other machines. */
     private static String plain(String text) {
         return text.replaceAll("[\\p{Cc}&&[^\n\t]]", "?");
     }
@@ -72,7 +72,7 @@ final class Terminal implements Operator {
 
     private @Nullable String ask(String question) throws IOException {
         begin(question);
-        // a read of the standard input does not notice Ctrl-C
+        // Read in a separate thread, because a read from standard input cannot be interrupted by Ctrl-C.
         FutureTask<@Nullable String> line = new FutureTask<>(this::nextLine);
         Thread.ofPlatform().daemon().start(line);
         try {
@@ -93,7 +93,10 @@ final class Terminal implements Operator {
         return input.readLine();
     }
 
-    /** Whether the standard input is a terminal. Java's console would show the password when only the output goes to a pipe. */
+    /**
+     * Runs stty and returns whether standard input is a terminal. Java's console is not used, because it would echo the
+     * password when only the output goes to a pipe.
+     */
     private static boolean stty(String setting) throws IOException {
         return LinuxPrograms.await(Subprocess.builder(List.of("stty", setting))
                         .redirectInput(ProcessBuilder.Redirect.INHERIT)

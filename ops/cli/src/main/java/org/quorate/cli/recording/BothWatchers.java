@@ -9,7 +9,7 @@ import org.quorate.engine.NodeEvent;
 import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.ReplayWatcher;
 
-/** Shows a replay to two watchers. */
+/** Forwards the events of a replay to two watchers. */
 record BothWatchers(ReplayWatcher first, ReplayWatcher second) implements ReplayWatcher {
     @Override
     public void onInput(RecordedInput input) {

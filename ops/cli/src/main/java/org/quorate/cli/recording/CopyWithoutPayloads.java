@@ -17,15 +17,15 @@ import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.WithoutPayloads;
 
-/** Makes a file with a recording without payloads from one with them. */
+/** Copies a recording to a new file with its message payloads removed. */
 final class CopyWithoutPayloads {
     private CopyWithoutPayloads() {}
 
     /**
-     * Makes it.
+     * Writes the copy.
      *
-     * @param to must not exist; only its owner can read it
-     * @return what is in it
+     * @param to the new file, which must not exist; only its owner can read it
+     * @return the copied recording
      */
     static Recording make(Path from, Path to) throws CommandFailure, DamagedRecordingException {
         if (Files.exists(to)) {
@@ -60,7 +60,7 @@ final class CopyWithoutPayloads {
         try {
             Files.deleteIfExists(unfinished);
         } catch (IOException e) {
-            throw new CommandFailure(unfinished + " is not whole, and cannot be removed: " + e);
+            throw new CommandFailure(unfinished + " is incomplete and cannot be removed: " + e);
         }
     }
 }

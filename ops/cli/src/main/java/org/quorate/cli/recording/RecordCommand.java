@@ -23,13 +23,14 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate record}. */
 @Command(
         name = "record",
-        description = "Write what a node's flight recorder holds into a file, for 'quorate replay'."
-                + " It has no keys in it, but the messages of the cluster, unless they are left out.")
+        description =
+                "Save a node's flight recorder to a file for 'quorate replay'."
+                        + " The file contains no keys, but it contains the cluster's messages unless you give --without-payloads.")
 public final class RecordCommand implements Callable<Integer> {
-    /** Compressing and writing a few dozen MiB. */
+    /** The timeout, which allows for compressing and writing a few dozen MiB. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** What the name of a recording that stays where the daemon put it ends with. */
+    /** The suffix of a copy without payloads that stays in the daemon's state directory. */
     private static final String WITHOUT = "-without-payloads";
 
     @Mixin
@@ -38,12 +39,12 @@ public final class RecordCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "Where to put it; must not exist (default: it stays in the daemon's state directory).")
+            description = "The file to create; it must not exist (default: a file in the daemon's state directory).")
     private @Nullable Path file;
 
     @Option(
             names = "--without-payloads",
-            description = "Zeros of the same length in the place of what clients say to each other.")
+            description = "Replace the content of client messages with zeros of the same length.")
     private boolean withoutPayloads;
 
     @Override
@@ -61,18 +62,18 @@ public final class RecordCommand implements Callable<Integer> {
             Path place = withoutPayloads ? withoutPayloads(written) : file == null ? written : move(written, file);
             System.out.println("Recorded in " + place + ": " + RecordedLog.extent(ReplayCommand.read(place)));
         } catch (DamagedRecordingException impossible) {
-            throw new CommandFailure("what was recorded cannot be read: " + impossible.getMessage());
+            throw new CommandFailure("the recording cannot be read: " + impossible.getMessage());
         }
         return ExitCode.OK;
     }
 
-    /** Makes the copy and removes what the daemon wrote. */
+    /** Writes a copy without payloads, and deletes the recording that the daemon wrote. */
     private Path withoutPayloads(Path written) throws CommandFailure, DamagedRecordingException {
         Path place = file == null ? written.resolveSibling(written.getFileName() + WITHOUT) : file;
         try {
             Recording _ = CopyWithoutPayloads.make(written, place);
         } catch (CommandFailure failed) {
-            throw new CommandFailure(failed.getMessage() + "; with its messages the recording is in " + written);
+            throw new CommandFailure(failed.getMessage() + "; the recording with payloads is in " + written);
         }
         try {
             Files.delete(written);

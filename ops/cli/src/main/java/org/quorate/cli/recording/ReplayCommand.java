@@ -24,22 +24,25 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate replay}. */
 @Command(
         name = "replay",
-        description = "Run the node of a recording again and compare what it puts out with what it put out then."
-                + " Exit status 0 identical, 1 different or unreadable, 100 shown only, because the start is not held.")
+        description = "Replay a recording, and compare the node's outputs with the recorded ones."
+                + " Exit status: 0 if they are identical," + " 1 if they differ or the file is unreadable, 100 if the"
+                + " recording lacks the node's start and can only be shown.")
 public final class ReplayCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", description = "Made by 'quorate record', a signal or a failure.")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "A recording, written by 'quorate record', on a signal or after a failure.")
     private Path file = Path.of("");
 
     @Option(
             names = "--step",
-            description = "Each input and what the node decided: log lines of every level, datagrams, events.")
+            description = "Show each input and the node's reaction: log lines of every level, datagrams and events.")
     private boolean step;
 
     @Option(
             names = "--from",
             paramLabel = "N",
             defaultValue = "0",
-            description = "With --step: show inputs from number N on (default 0); those before are run too.")
+            description = "With --step: show inputs from number N on (default 0); earlier inputs are still replayed.")
     private long from;
 
     @Option(
@@ -53,10 +56,10 @@ public final class ReplayCommand implements Callable<Integer> {
             names = "--without-payloads",
             paramLabel = "COPY",
             description =
-                    "Make a copy in which what clients say to each other is zeros of the same length, and run that.")
+                    "Write a copy in which the content of client messages is replaced with zeros, and replay the copy.")
     private @Nullable Path copy;
 
-    @Option(names = "--json", description = "JSON objects, one a line, instead of text.")
+    @Option(names = "--json", description = "Print one JSON object per line instead of text.")
     private boolean json;
 
     static Recording read(Path file) throws CommandFailure, DamagedRecordingException {

@@ -12,7 +12,7 @@ import org.quorate.diagnosis.fact.Timeouts;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.tools.output.JsonDocument;
 
-/** What {@code quorate config advise} prints. */
+/** Formats the output of {@code quorate config advise}. */
 public final class AdviceText {
     private AdviceText() {}
 
@@ -22,13 +22,13 @@ public final class AdviceText {
         Measurements.Peak stall = measured.stall();
         List<String> lines = new ArrayList<>();
         lines.add("Nodes:       " + advice.now().nodes()
-                + (measured.silent().isEmpty() ? "" : "; no figures from " + Words.all(measured.silent())));
+                + (measured.silent().isEmpty() ? "" : "; no measurements from " + Words.all(measured.silent())));
         lines.add("Round trip:  "
                 + (trip == null
                         ? "could not be measured"
-                        : Words.micros(trip.amount()) + " at the longest, on " + trip.where()));
+                        : Words.micros(trip.amount()) + " at most, on " + trip.where()));
         lines.add("Stalls:      "
-                + (stall == null ? "none known" : stall.amount() + " ms at the longest, on " + stall.where() + ',')
+                + (stall == null ? "none known" : stall.amount() + " ms at most, on " + stall.where() + ',')
                 + " in the last " + Measurements.STALLS_WITHIN.toDays() + " days");
         lines.add("Watchdog:    " + (measured.hasWatchdog() ? "in use; it allows" : "none found; Proxmox's would allow")
                 + " a failover of " + seconds(Timeouts.WATCHDOG_LIMIT_MS));
@@ -43,16 +43,18 @@ public final class AdviceText {
         lines.add(
                 switch (advice.verdict()) {
                     case FITS -> "The timeouts fit; nothing needs to be changed.";
-                    case TOO_SHORT -> "The timeouts are too short: a healthy node may be given up.";
+                    case TOO_SHORT -> "The timeouts are too short: a healthy node may be evicted.";
                     case TOO_LONG ->
                         "The timeouts are too long: when one node fails, the watchdog may reset the others.";
                     case NONE_FITS ->
-                        "No timeout bears this and stays within the watchdog's limit. Mend the cause; 'quorate doctor' looks for it.";
+                        "No token timeout can tolerate this delay and stay within the watchdog's limit."
+                                + " Fix the cause; 'quorate doctor' helps to find it.";
                     case UNKNOWN ->
-                        "No round trip could be measured, so it is not known whether the timeouts fit. Ask again while the nodes run.";
+                        "No round trip could be measured, so it is not known whether"
+                                + " the timeouts fit. Try again while the nodes are running.";
                 });
         if (!advice.lines().isEmpty()) {
-            lines.add("Write in the section totem of corosync.conf, and reload:");
+            lines.add("Set these keys in the totem section of corosync.conf, then reload:");
             advice.lines().forEach(line -> lines.add("    " + line));
         }
         return lines.stream().map(line -> Words.printable(line) + '\n').collect(Collectors.joining());
@@ -60,14 +62,14 @@ public final class AdviceText {
 
     private static String price(Timeouts timeouts) {
         return "token " + timeouts.tokenMs() + " ms, consensus " + timeouts.consensusMs()
-                + " ms: a silent node holds the cluster up for " + seconds(timeouts.failoverMs());
+                + " ms: an unresponsive node stalls the cluster for " + seconds(timeouts.failoverMs());
     }
 
     private static String seconds(long ms) {
         return String.format(Locale.ROOT, "%.1f s", ms / 1000.0);
     }
 
-    /** One document, {@code quorate.config-advice}. */
+    /** Formats one {@code quorate.config-advice} document. */
     public static String json(TimeoutAdvice advice) {
         Measurements measured = advice.measured();
         ObjectNode json = JsonDocument.begin("quorate.config-advice")

@@ -10,7 +10,7 @@ import org.quorate.config.audit.Problem;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.tools.output.JsonDocument;
 
-/** What {@code quorate config check} prints. */
+/** Formats the output of {@code quorate config check}. */
 public record AuditText(String file, ConfigurationAudit audit, boolean anyMachine) {
     public String text() {
         List<String> lines = new ArrayList<>();
@@ -49,18 +49,19 @@ public record AuditText(String file, ConfigurationAudit audit, boolean anyMachin
     private List<String> unchecked() {
         List<String> all = new ArrayList<>();
         if (anyMachine) {
-            all.add("what depends on the machine: its place in the node list, the key file, directories, users");
+            all.add(
+                    "everything that depends on the machine: its entry in the node list, the key file, directories and users");
             audit.unresolvedNames()
                     .forEach(name -> all.add("the address of " + name + ", which does not resolve here"));
         }
-        audit.closedPaths().forEach(path -> all.add(path + ", which this user may not look at"));
+        audit.closedPaths().forEach(path -> all.add(path + ", which this user may not read"));
         if (!audit.isComplete()) {
-            all.add("what the reader would say after the errors above");
+            all.add("further errors that the errors above may hide");
         }
         return all;
     }
 
-    /** One document, {@code quorate.config-check}. */
+    /** Formats one {@code quorate.config-check} document. */
     public String json() {
         ObjectNode json =
                 JsonDocument.begin("quorate.config-check").put("file", file).put("starts", !audit.hasErrors());

@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.quorate.config.key.EffectiveValue;
 import org.quorate.tools.output.JsonDocument;
 
-/** What {@code quorate config show} prints. */
+/** Formats the output of {@code quorate config show}. */
 public final class ConfigurationText {
     private ConfigurationText() {}
 
@@ -42,7 +42,7 @@ public final class ConfigurationText {
         return value.origin().name().toLowerCase(Locale.ROOT);
     }
 
-    /** One document, {@code quorate.config}. */
+    /** Formats one {@code quorate.config} document. */
     public static String json(String file, List<EffectiveValue> values) {
         ObjectNode json = JsonDocument.begin("quorate.config").put("file", file);
         ArrayNode keys = json.putArray("keys");

@@ -12,7 +12,7 @@ import org.quorate.config.audit.ConfigurationDiff;
 import org.quorate.diagnosis.fact.Words;
 import org.quorate.tools.output.JsonDocument;
 
-/** What {@code quorate config diff} prints. */
+/** Formats the output of {@code quorate config diff}. */
 public final class DiffText {
     private DiffText() {}
 
@@ -36,13 +36,14 @@ public final class DiffText {
         diff.refusals().forEach(refusal -> lines.add("refused: " + refusal));
         lines.add(
                 switch (diff.effect()) {
-                    case NONE -> "Nothing changes in effect.";
+                    case NONE -> "No effective setting changes.";
                     case RELOAD -> "A reload is enough.";
-                    case RESTART -> "A reload is not enough: restart one node after the other.";
+                    case RESTART -> "A reload is not enough: do a rolling restart, one node at a time.";
                     case RESTART_ALL ->
-                        "A reload is not enough: stop all nodes before you start one again. A node restarted alone does not find the others.";
+                        "A reload is not enough: stop all nodes, then start them again."
+                                + " A node that is restarted alone cannot find the others.";
                     case REFUSED ->
-                        "The reload would be refused, and nothing would change. The file takes a stop of all nodes.";
+                        "The reload would be refused, and nothing would change. To use this file, stop all nodes first.";
                 });
         return lines.stream().map(line -> Words.printable(line) + '\n').collect(Collectors.joining());
     }
@@ -57,7 +58,7 @@ public final class DiffText {
         return effect.name().toLowerCase(Locale.ROOT);
     }
 
-    /** One document, {@code quorate.config-diff}. */
+    /** Formats one {@code quorate.config-diff} document. */
     public static String json(String before, String after, ConfigurationDiff diff) {
         ObjectNode json = JsonDocument.begin("quorate.config-diff")
                 .put("old_file", before)

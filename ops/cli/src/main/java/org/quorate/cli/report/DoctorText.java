@@ -21,7 +21,7 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.history.Story;
 
-/** The doctor's report and the history, for people. */
+/** Formats the doctor's report and the event log for a terminal. */
 public final class DoctorText {
     private static final String INDENT = " ".repeat(9);
 
@@ -32,7 +32,11 @@ public final class DoctorText {
         this.coloured = coloured;
     }
 
-    /** @param withNodes a line for each node first */
+    /**
+     * Formats the report.
+     *
+     * @param withNodes whether to begin with one line for each node
+     */
     public String of(ClusterFacts cluster, Report report, boolean withNodes) {
         if (withNodes) {
             cluster.answers()
@@ -52,13 +56,14 @@ public final class DoctorText {
     private static String state(ClusterFacts cluster, Answer answer) {
         NodeFacts facts = answer.facts();
         if (facts == null) {
-            return "unknown" + (cluster.isIn(answer.id()) ? ", but in the ring" : "");
+            return "unknown" + (cluster.isIn(answer.id()) ? ", but in the membership" : "");
         }
         Ring ring = facts.ring();
         if (ring == null) {
-            return facts.unknown().containsKey(NodeFacts.RING) ? "unknown" : "no engine";
+            return facts.unknown().containsKey(NodeFacts.RING) ? "unknown" : "corosync is not running";
         }
-        return "ring " + ring.id() + " of " + ring.members().size() + (ring.quorate() ? ", quorate, " : ", no quorum, ")
+        return "ring " + ring.id() + " with " + Words.count(ring.members().size(), "member")
+                + (ring.quorate() ? ", quorate, " : ", no quorum, ")
                 + ring.links().stream().filter(Link::connected).count() + " of "
                 + Words.count(ring.links().size(), "link") + " up";
     }
@@ -93,11 +98,11 @@ public final class DoctorText {
         boolean isUnderWay = report.notes().stream().anyMatch(note -> note.stage() == Stage.TRANSITION);
         return (report.unknown().isEmpty() && !isUnderWay
                         ? "All is well"
-                        : "Nothing wrong was found, but not all could be seen")
+                        : "No problem was found, but not everything could be checked")
                 + " (" + looked + ").";
     }
 
-    /** Under a line for each day. */
+    /** Formats the timeline, with a heading for each day. */
     public String story(List<Story.Entry> entries, long nowMs) {
         LocalDate day = LocalDate.MIN;
         for (Story.Entry entry : entries) {

@@ -9,11 +9,11 @@ import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.tools.output.JsonDocument;
 
-/** What {@code quorate replay --json} prints (docs/reference/json.md). */
+/** Formats the output of {@code quorate replay --json} (docs/reference/json.md). */
 public final class RecordingJson {
     private RecordingJson() {}
 
-    /** The summary. */
+    /** Formats the summary of a replay. */
     public static String replay(Recording recording, ReplayTotals totals, Replay.Outcome outcome) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("node_id", Integer.toUnsignedLong(recording.nodeId()));
@@ -46,7 +46,7 @@ public final class RecordingJson {
         return JsonDocument.headed("quorate.replay", json);
     }
 
-    /** One input and what it did. */
+    /** Formats one input and its effects. */
     static String step(Recording recording, RecordedInput input, List<String> effects) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("number", input.number());

@@ -13,14 +13,14 @@ import org.quorate.engine.recording.Replay;
 import org.quorate.knet.PacketText;
 import org.quorate.tools.output.RecordedLog;
 
-/** What {@code quorate record} and {@code quorate replay} print. */
+/** Formats the output of {@code quorate record} and {@code quorate replay}. */
 public final class RecordingText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
     private static final DateTimeFormatter TIME_OF_DAY = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
     private RecordingText() {}
 
-    /** The summary of a replay. */
+    /** Formats the summary of a replay. */
     public static String replay(Recording recording, ReplayTotals totals, Replay.Outcome outcome) {
         StringBuilder text = new StringBuilder();
         text.append("Recording of node ")
@@ -34,14 +34,14 @@ public final class RecordingText {
                         Instant.ofEpochMilli(recording.startEpochMillis()).atZone(ZoneId.systemDefault())))
                 .append("\n  holds               ")
                 .append(RecordedLog.extent(recording))
-                .append(recording.hasPayloads() ? "" : "\n  payloads            left out, zeros are in their place")
-                .append("\n  came in             ")
+                .append(recording.hasPayloads() ? "" : "\n  payloads            replaced with zeros")
+                .append("\n  inputs              ")
                 .append(totals.inputs().entrySet().stream()
                         .map(entry -> entry.getValue() + " " + entry.getKey())
                         .collect(Collectors.joining(", ")))
                 .append('\n');
         if (recording.hasStart()) {
-            text.append("  went out            ")
+            text.append("  outputs             ")
                     .append(totals.datagramsSent())
                     .append(" datagrams, ")
                     .append(totals.deliveries())
@@ -58,17 +58,17 @@ public final class RecordingText {
                 "Different from input " + different.input().number() + " on ("
                         + time(recording, different.input().nanos()) + ", "
                         + input(different.input().input()) + "): " + different.what();
-            case Replay.Outcome.Impossible impossible -> "Not run again: " + impossible.reason();
+            case Replay.Outcome.Impossible impossible -> "Not replayed: " + impossible.reason();
         };
     }
 
-    /** Wall clock of an input. */
+    /** Formats the wall-clock time of an input. */
     static String time(Recording recording, long nanos) {
         return TIME_OF_DAY.format(
                 Instant.ofEpochMilli(recording.epochMillis(nanos)).atZone(ZoneId.systemDefault()));
     }
 
-    /** One input in a line. */
+    /** Describes an input in one line. */
     static String input(NodeInput input) {
         return switch (input) {
             case NodeInput.Start _ -> "start";

@@ -15,7 +15,10 @@ import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.ReplayWatcher;
 import org.quorate.knet.PacketText;
 
-/** Prints each input and below it, in order, what the node did. Without a replay that is what was noted when it was recorded. */
+/**
+ * Prints each input, followed by what the node did in response. If the recording cannot be replayed, it prints the
+ * notes that were recorded instead.
+ */
 public final class ReplaySteps implements ReplayWatcher {
     private final Recording recording;
     private final long from;
@@ -26,8 +29,10 @@ public final class ReplaySteps implements ReplayWatcher {
     private boolean shown;
 
     /**
-     * @param from number of the first input to show
-     * @param to number of the last
+     * Creates a printer.
+     *
+     * @param from the number of the first input to show
+     * @param to the number of the last input to show
      */
     public ReplaySteps(Recording recording, long from, long to, boolean json, PrintStream out) {
         this.recording = recording;
@@ -105,7 +110,7 @@ public final class ReplaySteps implements ReplayWatcher {
 
     @Override
     public void onGroup(long client, CpgConfiguration configuration) {
-        effect("tells client " + client + " of its group: "
+        effect("notifies client " + client + " of a group change: "
                 + configuration.members().size() + " members, "
                 + configuration.joined().size() + " joined, "
                 + configuration.left().size() + " left");
@@ -113,7 +118,7 @@ public final class ReplaySteps implements ReplayWatcher {
 
     @Override
     public void onClientOutput(int bytes) {
-        effect("sends a client of a library " + bytes + " bytes");
+        effect("sends " + bytes + " bytes to a library client");
     }
 
     @Override
@@ -123,7 +128,7 @@ public final class ReplaySteps implements ReplayWatcher {
 
     @Override
     public void onExit(int status, String where) {
-        effect("ends with status " + status + (where.isEmpty() ? "" : " at " + where));
+        effect("exits with status " + status + (where.isEmpty() ? "" : " at " + where));
     }
 
     @Override

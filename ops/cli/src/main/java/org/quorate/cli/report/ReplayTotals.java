@@ -6,7 +6,7 @@ import org.quorate.engine.NodeInput;
 import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.ReplayWatcher;
 
-/** Counts what came in and, if the node is run, what went out. */
+/** Counts the inputs of a recording and, if it is replayed, the outputs. */
 public final class ReplayTotals implements ReplayWatcher {
     private final Map<String, Long> inputs = new TreeMap<>();
     private long datagramsSent;
@@ -43,7 +43,7 @@ public final class ReplayTotals implements ReplayWatcher {
         deliveries++;
     }
 
-    /** Inputs by kind. */
+    /** Returns the number of inputs of each kind. */
     Map<String, Long> inputs() {
         return inputs;
     }
@@ -52,7 +52,7 @@ public final class ReplayTotals implements ReplayWatcher {
         return datagramsSent;
     }
 
-    /** Messages, events and answers for clients. */
+    /** Returns the number of messages, events and responses that were sent to clients. */
     long deliveries() {
         return deliveries;
     }

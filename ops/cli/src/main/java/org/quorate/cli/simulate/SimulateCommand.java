@@ -32,56 +32,59 @@ import org.quorate.simulation.timeline.Timeline;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code quorate simulate}: what happens to a cluster if, in virtual time and without touching anything. */
+/** {@code quorate simulate}: simulates faults in a cluster in virtual time, without touching anything real. */
 @Command(
         name = "simulate",
         description =
-                "Run a cluster in virtual time through faults, from a script or from a seed, and show who was with whom, who"
-                        + " had quorum and for how long nobody could write. Nothing real is touched."
-                        + " Exit status 0; 1 if a check of the script"
-                        + " does not hold; 102 if the cluster broke a promise.")
+                "Simulate a cluster in virtual time, with faults from a"
+                        + " script or a random seed. Shows the partitions, which of them"
+                        + " had quorum, and how long no node could write. Nothing real is touched."
+                        + " Exit status: 0 on success, 1 if a check in the script fails, 102 if the cluster violated an invariant.")
 public final class SimulateCommand implements Callable<Integer> {
     private static final Pattern DURATION = Pattern.compile("([0-9]+)(ms|s|m|h)");
     private static final int MOST_NODES = 250;
     private static final int DEFAULT_SECONDS = 60;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "How many nodes, with every default (3).")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "The number of nodes, with default settings (default 3).")
     private @Nullable Integer nodes;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The cluster of this corosync.conf instead.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Simulate the cluster of this corosync.conf instead.")
     private @Nullable Path config;
 
-    @Option(
-            names = "--scenario",
-            paramLabel = "FILE",
-            description = "What happens, as a script; '-' reads it from stdin.")
+    @Option(names = "--scenario", paramLabel = "FILE", description = "The script of faults; '-' reads it from stdin.")
     private @Nullable String scenario;
 
     @Option(
             names = "--faults",
             paramLabel = "PROFILE",
-            description = "What happens, at random: none, network, nodes, all, files.")
+            description = "Inject random faults: none, network, nodes, all or files.")
     private @Nullable String faults;
 
     @Option(
             names = "--seed",
             paramLabel = "S",
-            description = "Decides everything random (1). Equal seeds give equal runs.")
+            description = "The random seed (default 1). The same seed gives the same run.")
     private @Nullable Long seed;
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
-            description = "How long, as 90s, 10m or 1h of virtual time (1m).")
+            description = "The virtual time to simulate, such as 90s, 10m or 1h (default 1m).")
     private @Nullable String duration;
 
     @Option(
             names = "--traffic",
             paramLabel = "AMOUNT",
-            description = "What clients send: none, light, mixed, full (light).")
+            description = "The client traffic: none, light, mixed or full (default light).")
     private @Nullable String traffic;
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Option(names = "--report", paramLabel = "FILE", description = "Also write the timeline as an HTML page.")
@@ -123,7 +126,7 @@ public final class SimulateCommand implements Callable<Integer> {
         return violation.isEmpty() ? ExitCode.OK : ExitCode.BROKEN_PROMISE;
     }
 
-    /** What the configuration reader refuses in a cluster that a script describes is the script's mistake. */
+    /** Creates the simulated cluster. If its configuration is rejected, that is reported as an error in the script. */
     private static ScenarioRun start(Scenario planned, ScenarioRun.ClusterSource source, Timeline timeline)
             throws CommandFailure {
         try {
@@ -150,15 +153,15 @@ public final class SimulateCommand implements Callable<Integer> {
         System.out.print(new TimelineText(timeline).render(run.history()));
         FileSystems files = run.files();
         if (files != null) {
-            System.out.println("Files: " + files.tried() + " changes asked for, "
-                    + files.acknowledgements().size() + " done.");
+            System.out.println("Files: " + files.tried() + " changes requested, "
+                    + files.acknowledgements().size() + " completed.");
         }
         if (violation.isEmpty()) {
-            System.out.println("All promises kept; fingerprint of the run " + Long.toHexString(fingerprint) + ".");
+            System.out.println("All invariants held; fingerprint of the run " + Long.toHexString(fingerprint) + ".");
         } else if (isDemand) {
-            System.out.println("\nNot as the script demands: " + violation);
+            System.out.println("\nA check in the script failed: " + violation);
         } else {
-            System.out.println("\nA PROMISE WAS BROKEN: " + violation);
+            System.out.println("\nAN INVARIANT WAS VIOLATED: " + violation);
             System.out.println("Please report it with this script:\n\n" + planned.text());
         }
     }
@@ -178,7 +181,7 @@ public final class SimulateCommand implements Callable<Integer> {
         }
     }
 
-    // ---- what to run
+    // The methods below decide what to simulate.
 
     private static OperatorCluster readConfiguration(Path file) throws CommandFailure {
         OperatorCluster read;
@@ -193,7 +196,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private Scenario plan(@Nullable OperatorCluster operator) throws CommandFailure {
         if (config != null && nodes != null) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "--nodes and --config exclude each other: the file says how many there are");
+                    ExitCode.USAGE, "--nodes and --config exclude each other: the file determines the number of nodes");
         }
         if (scenario != null && faults != null) {
             throw new CommandFailure(ExitCode.USAGE, "--scenario and --faults exclude each other");

@@ -7,7 +7,10 @@ import org.quorate.simulation.OrderHistory;
 import org.quorate.simulation.timeline.NodeState;
 import org.quorate.simulation.timeline.Timeline;
 
-/** The timeline as one HTML page without anything from outside: an SVG with a bar a node, the messages, and the story as a table. */
+/**
+ * Renders the timeline as one self-contained HTML page: an SVG chart with a bar for each node and the message rate, and
+ * a table of the events.
+ */
 public final class TimelineHtml {
     private static final int LEFT = 170;
     private static final int WIDTH = 900;
@@ -38,8 +41,10 @@ public final class TimelineHtml {
     }
 
     /**
-     * @param heading what was simulated, one line
-     * @param violation what broken promise ended the run, empty for none
+     * Renders the page.
+     *
+     * @param heading one line that describes what was simulated
+     * @param violation the violation that ended the run; empty if there was none
      */
     public static String render(Timeline timeline, OrderHistory traffic, String heading, String violation) {
         return new TimelineHtml(timeline).page(traffic, heading, violation);
@@ -53,7 +58,7 @@ public final class TimelineHtml {
                 .append(escape(heading))
                 .append("</p>\n");
         if (!violation.isEmpty()) {
-            page.append("<p class=\"act\">A promise was broken: ")
+            page.append("<p class=\"act\">An invariant was violated: ")
                     .append(escape(violation))
                     .append("</p>\n");
         }
@@ -77,7 +82,7 @@ public final class TimelineHtml {
                     .append("</span>");
         }
         page.append("<span><i style=\"background:var(--out);opacity:.4\"></i>nobody can write</span>")
-                .append("A bar shows with which nodes a node was.</p>\n");
+                .append("Each bar lists the members of that node's partition.</p>\n");
     }
 
     private double x(long nanos) {
@@ -155,7 +160,7 @@ public final class TimelineHtml {
     private void flow(int base) {
         SortedMap<Long, Integer> flow = timeline.deliveriesPerSecond();
         int most = flow.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-        page.append(String.format(Locale.ROOT, "<text x=\"0\" y=\"%d\">messages, most %d/s</text>%n", base - 4, most));
+        page.append(String.format(Locale.ROOT, "<text x=\"0\" y=\"%d\">messages, peak %d/s</text>%n", base - 4, most));
         flow.forEach((second, count) -> page.append(String.format(
                 Locale.ROOT,
                 "<rect class=\"flow\" x=\"%.1f\" y=\"%.1f\" width=\"%.2f\" height=\"%.1f\"/>%n",

@@ -13,7 +13,9 @@ public final class TimelineJson {
     private TimelineJson() {}
 
     /**
-     * @param violation what broken promise ended the run, empty for none
+     * Renders the document.
+     *
+     * @param violation the violation that ended the run; empty if there was none
      */
     public static String render(
             Timeline timeline, OrderHistory traffic, long seed, long fingerprint, String violation) {

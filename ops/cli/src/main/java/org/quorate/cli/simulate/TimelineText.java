@@ -10,7 +10,7 @@ import org.quorate.simulation.OrderHistory;
 import org.quorate.simulation.timeline.NodeState;
 import org.quorate.simulation.timeline.Timeline;
 
-/** The timeline for people at a terminal. */
+/** Renders the timeline for a terminal. */
 public final class TimelineText {
     private static final int COLUMNS = 60;
 
@@ -20,7 +20,7 @@ public final class TimelineText {
         this.timeline = timeline;
     }
 
-    /** Seconds with milliseconds, right-aligned. */
+    /** Formats a time as right-aligned seconds with three decimals. */
     static String time(long nanos) {
         return String.format(Locale.ROOT, "%9.3f", nanos / 1e9);
     }
@@ -29,7 +29,7 @@ public final class TimelineText {
         return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 
-    /** Everything, in the order one asks: what happened, who was with whom, for how long was there no quorum, what flowed. */
+    /** Renders the events, the partitions over time, the time without quorum, and the message counts. */
     public String render(OrderHistory traffic) {
         StringBuilder text = new StringBuilder();
         story(text);
@@ -50,7 +50,7 @@ public final class TimelineText {
             Timeline.Entry entry = entries.get(i);
             List<Integer> who = new ArrayList<>();
             int next = i;
-            // nodes that come to the same result within a moment are one line
+            // Nodes that reach the same state within 100 ms share one line.
             while (next < entries.size()
                     && !entry.isAction()
                     && entries.get(next).text().equals(entry.text())
@@ -74,11 +74,14 @@ public final class TimelineText {
         return "nodes " + Timeline.numbers(ids.stream().sorted().toList());
     }
 
-    /** A row a node, a column a slice of time: the same letter for those that are together. */
+    /**
+     * Appends a chart with a row for each node and a column for each slice of time. Nodes in the same partition have
+     * the same letter.
+     */
     private void map(StringBuilder text) {
         text.append(String.format(
                 Locale.ROOT,
-                "%nWho was with whom (A quorate, a without quorum, . down, = paused; one column is %s)%n",
+                "%nPartitions over time (A quorate, a without quorum, . down, = paused; one column is %s)%n",
                 seconds(timeline.endNanos() / COLUMNS)));
         int width = timeline.nodeIds().stream()
                 .mapToInt(id -> timeline.title(id).length())

@@ -14,11 +14,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate links}: what corosync-cfgtool -s prints. */
+/** {@code quorate links}: prints the same as corosync-cfgtool -s. */
 @Command(
         name = "links",
-        description = "State of the links of one node, printed like corosync-cfgtool -s."
-                + " Exit status 0 all links up, 100 a link is down, 1 or 124 unknown.")
+        description = "Show the state of one node's links, like corosync-cfgtool -s."
+                + " Exit status: 0 if all links are up, 100 if a link is down, 1 or 124 if the state is unknown.")
 public final class LinksCommand implements Callable<Integer> {
     @Mixin
     private final Target target = new Target();
@@ -31,15 +31,15 @@ public final class LinksCommand implements Callable<Integer> {
 
     @Option(
             names = {"-n", "--nodes"},
-            description = "By node, with addresses and MTU, like corosync-cfgtool -n.")
+            description = "List the links by node, with addresses and MTU, like corosync-cfgtool -n.")
     private boolean nodes;
 
     @Option(
             names = {"-b", "--brief"},
-            description = "One line a link, like corosync-cfgtool -s -b.")
+            description = "Print one line per link, like corosync-cfgtool -s -b.")
     private boolean brief;
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override

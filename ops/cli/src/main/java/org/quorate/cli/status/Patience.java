@@ -6,15 +6,15 @@ import org.quorate.cli.command.ExitCode;
 import org.quorate.tools.corosync.ToolEnvironment;
 import picocli.CommandLine.Option;
 
-/** {@code --timeout}: how long a daemon may take to tell its state. */
+/** The {@code --timeout} option: how long to wait for the daemon to report its state. */
 final class Patience {
     private static final double MAX_SECONDS = 3600;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description =
-                    "How long to wait for an answer, up to 3600 s (default 1). Then the state is unknown: status 124.")
+            description = "How long to wait for an answer, up to 3600 s (default 1)."
+                    + " After that, the state is unknown and the exit status is 124.")
     private double seconds = ToolEnvironment.STATE_BUDGET.toMillis() / 1000.0;
 
     Duration budget() throws CommandFailure {

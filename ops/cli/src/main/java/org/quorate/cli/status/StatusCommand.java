@@ -15,11 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate status}: what corosync-quorumtool -s prints. */
+/** {@code quorate status}: prints the same as corosync-quorumtool -s. */
 @Command(
         name = "status",
-        description = "Quorum, votes and members as one node sees them, printed like corosync-quorumtool -s."
-                + " Exit status 0 quorate, 2 not quorate, 1 or 124 unknown.")
+        description = "Show quorum, votes and members as one node sees them, like corosync-quorumtool -s."
+                + " Exit status: 0 if quorate, 2 if not quorate, 1 or 124 if the state is unknown.")
 public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final Target target = new Target();
@@ -30,7 +30,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final Repetition repetition = new Repetition();
 
-    @Option(names = "--json", description = "One JSON object instead of text.")
+    @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override
@@ -49,7 +49,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (json) {
             System.out.println(JsonDocument.quorum(status));
         } else if (status.votes() == null) {
-            throw new CommandFailure("no quorum provider is configured; the node acts without quorum");
+            throw new CommandFailure("no quorum provider is configured; the node does not use quorum");
         } else {
             QuorumText text = new QuorumText(QuorumText.Style.DEFAULT, environment.names());
             System.out.print(text.status(status, environment.clock().get()));

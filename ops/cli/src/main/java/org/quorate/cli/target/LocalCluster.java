@@ -19,13 +19,14 @@ import org.quorate.cli.playground.Playground;
 import org.quorate.tools.corosync.QuorumTool;
 import picocli.CommandLine.Option;
 
-/** What the commands on a local cluster have in common. */
+/** The {@code --dir} option, and the operations that the commands on a local cluster share. */
 public final class LocalCluster {
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Folder of the local cluster (default: $XDG_RUNTIME_DIR/quorate-up-UID, else below /tmp).")
+            description =
+                    "The directory of the local test cluster (default: quorate-up-UID in $XDG_RUNTIME_DIR, or else in /tmp).")
     private @Nullable Path chosen;
 
     public Path directory() {
@@ -34,32 +35,37 @@ public final class LocalCluster {
                 .normalize();
     }
 
-    /** As {@code --dir} does. */
+    /** Selects a directory, as {@code --dir} does. */
     void choose(Path directory) {
         chosen = directory;
     }
 
-    /** Whether the command line names it. */
+    /** Returns whether the command line names a directory. */
     public boolean isChosen() {
         return chosen != null;
     }
 
-    /** What commands on it need to find it, with a blank in front; empty if it is in the default place. */
+    /**
+     * Returns the option that selects this cluster, with a leading space, or an empty string for the default directory.
+     */
     public String option() {
         return chosen == null ? "" : " --dir " + directory();
     }
 
-    /** {@code 'quorate COMMAND'} as it is to be typed for this cluster. */
+    /** Returns {@code 'quorate COMMAND'} as it must be typed for this cluster. */
     public String command(String command) {
         return "'quorate " + command + option() + "'";
     }
 
-    /** The end of a message about the machine's own cluster: how this one is asked, if it runs. */
+    /**
+     * Returns a suffix for a message about the machine's own cluster that says how to query the local cluster instead,
+     * if one is running.
+     */
     public String insteadOfMachine() throws CommandFailure {
         return isRunning() ? "; for the local cluster in " + directory() + " add --node 1" : "";
     }
 
-    /** Why nodes end without a word: they cannot write it. */
+    /** Returns whether the disk is full, in which case nodes exit without being able to log why. */
     public boolean isDiskFull() {
         try {
             return Files.getFileStore(directory()).getUsableSpace() == 0;
@@ -73,7 +79,10 @@ public final class LocalCluster {
         return found != null && !found.running().isEmpty();
     }
 
-    /** A node that runs, or the first, so that it is said that it does not. */
+    /**
+     * Returns the first running node. If none is running, returns the first node, so that the caller reports it as
+     * stopped.
+     */
     public LocalNode firstRunning() throws CommandFailure {
         Playground found = playground();
         List<LocalNode> running = found.running();
@@ -89,7 +98,7 @@ public final class LocalCluster {
         }
     }
 
-    /** Removes what an 'up' that was killed has begun; whether there was such a thing. */
+    /** Removes the directory of an interrupted {@code quorate up}, and returns whether there was one. */
     public boolean removeUnfinished() throws CommandFailure {
         try {
             return Playground.removeUnfinished(directory());
@@ -98,17 +107,17 @@ public final class LocalCluster {
         }
     }
 
-    /** The local cluster, which must exist. */
+    /** Returns the local cluster, and fails if there is none. */
     public Playground playground() throws CommandFailure {
         Playground found = openPlayground();
         if (found == null) {
-            throw new CommandFailure("there is no local cluster in " + directory() + "; 'quorate up' makes one"
-                    + (isChosen() ? ", there with" + option() : ""));
+            throw new CommandFailure("there is no local cluster in " + directory() + "; 'quorate up' creates one"
+                    + (isChosen() ? " there if you add" + option() : ""));
         }
         return found;
     }
 
-    /** The node with the id, which must be one of the local cluster. */
+    /** Returns the node with this id, and fails if the local cluster has none. */
     public static LocalNode node(Playground playground, int id) throws CommandFailure {
         LocalNode found = playground.node(id);
         if (found == null) {
@@ -120,10 +129,11 @@ public final class LocalCluster {
         return found;
     }
 
-    /** The node's daemon, which must run. */
+    /** Returns the node's daemon, and fails if it is not running. */
     public ProcessHandle daemon(LocalNode node) throws CommandFailure {
         return node.process()
-                .orElseThrow(() -> new CommandFailure(node.name() + " does not run; " + command("start " + node.id())));
+                .orElseThrow(() -> new CommandFailure(
+                        node.name() + " is not running; start it with " + command("start " + node.id())));
     }
 
     public Process start(LocalNode node) throws CommandFailure {
@@ -138,7 +148,10 @@ public final class LocalCluster {
         }
     }
 
-    /** Starts the node's part of the cluster file system, mounted if that is possible. One that runs already is returned: it connects to a new daemon by itself. */
+    /**
+     * Starts the node's pmxcfs, and mounts it if possible. If pmxcfs is already running, returns that process, which
+     * reconnects to a new daemon by itself.
+     */
     public ProcessHandle startFiles(LocalNode node) throws CommandFailure {
         ProcessHandle running = node.files().process().orElse(null);
         if (running != null) {
@@ -146,24 +159,24 @@ public final class LocalCluster {
         }
         String launcher = System.getProperty("org.quorate.launcher");
         if (launcher == null) {
-            throw new CommandFailure("the file system can only be started through the quorate launcher");
+            throw new CommandFailure("pmxcfs can only be started through the quorate launcher");
         }
         try {
             return node.files()
                     .start(Path.of(launcher), LocalFiles.obstacle().isEmpty())
                     .toHandle();
         } catch (IOException failed) {
-            throw new CommandFailure("cannot start the file system of " + node.name() + ": " + failed.getMessage());
+            throw new CommandFailure("cannot start pmxcfs on " + node.name() + ": " + failed.getMessage());
         }
     }
 
-    /** Ends the node's part of the cluster file system, if it runs; in order, or by SIGKILL. */
+    /** Stops the node's pmxcfs if it is running, either cleanly or with SIGKILL. */
     public static void endFiles(LocalNode node, boolean inOrder, Duration patience)
             throws CommandFailure, InterruptedException {
         for (ProcessHandle files : node.files().processes()) {
             boolean ended = inOrder ? LocalNode.stop(files, patience) : LocalNode.kill(files, patience);
             if (!ended && files.isAlive() && !LocalNode.kill(files, patience)) {
-                throw new CommandFailure("process " + files.pid() + " could not be ended");
+                throw new CommandFailure("process " + files.pid() + " could not be killed");
             }
         }
         try {
@@ -173,12 +186,12 @@ public final class LocalCluster {
         }
     }
 
-    /** Prints what corosync-quorumtool -s would on the node; returns its exit status. */
+    /** Prints what corosync-quorumtool -s would print on the node, and returns its exit status. */
     public static int quorumStatus(LocalNode node) {
         return new QuorumTool(Target.environmentOf(node::connect)).run(List.of("-s"));
     }
 
-    /** Tells every change until the process is ended. */
+    /** Prints every change until the process is terminated. */
     public static void follow(Playground playground) throws InterruptedException {
         DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss");
         Observation before = Observation.of(playground);

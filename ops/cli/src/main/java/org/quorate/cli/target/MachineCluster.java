@@ -9,8 +9,9 @@ import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfSyntaxException;
 
 /**
- * The cluster that the machine itself belongs to, whether its daemons run or not, as opposed to those of {@code quorate up}. Where there
- * is one, a command that names none means it: what a script asks about the machine is never answered by a cluster made for practice.
+ * Detects the cluster that this machine belongs to, whether or not its daemons are running, as opposed to a local
+ * cluster of {@code quorate up}. If there is one, commands address it by default, so that a test cluster never answers
+ * a script's query about the machine.
  */
 public final class MachineCluster {
     private static final String CONTROL_SOCKET = "run/quorate/control.sock";
@@ -20,7 +21,11 @@ public final class MachineCluster {
 
     private final Path root;
 
-    /** @param root of the machine's files */
+    /**
+     * Creates a detector.
+     *
+     * @param root the root directory of the machine's files
+     */
     MachineCluster(Path root) {
         this.root = root;
     }
@@ -29,12 +34,12 @@ public final class MachineCluster {
         return new MachineCluster(Path.of("/"));
     }
 
-    /** Of the ring's daemon, if it is ours and runs as the machine's service. */
+    /** Returns the control socket that Quorate's corosync has when it runs as the machine's service. */
     Path controlSocket() {
         return root.resolve(CONTROL_SOCKET);
     }
 
-    /** Of the cluster file system, if it is ours and runs as the machine's service. */
+    /** Returns the control socket that Quorate's pmxcfs has when it runs as the machine's service. */
     public Path filesSocket() {
         return root.resolve(FILES_SOCKET);
     }
@@ -50,7 +55,10 @@ public final class MachineCluster {
                 || isConfigured();
     }
 
-    /** Distributions come with a configuration of one node at 127.0.0.1, which is nobody's cluster. */
+    /**
+     * Returns whether corosync.conf describes a real cluster. The one-node configuration on 127.0.0.1 that
+     * distributions ship does not count.
+     */
     private boolean isConfigured() {
         Path file = root.resolve(CONFIGURATION);
         try {

@@ -23,24 +23,27 @@ import org.quorate.diagnosis.gather.SurveyServer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that say which cluster is looked at: the machine's own, or one of {@code quorate up}. */
+/** The options that select the cluster to diagnose: the machine's own, or a local cluster of {@code quorate up}. */
 public final class Patient {
     private static final long ASKING_MS = 4400;
-    /** On a machine so slow that the start has taken the time, a late answer is worth more than none. */
+    /**
+     * The minimum time for the queries. On a machine so slow that startup has used up the time, a late answer is better
+     * than none.
+     */
     private static final long LEAST_ASKING_MS = 3000;
 
     @Option(
             names = "--node",
             paramLabel = "N",
-            description =
-                    "As node N of the local cluster made by 'quorate up'. Default: the machine's own node if it belongs to a cluster.")
+            description = "Run as node N of the local test cluster ('quorate up')."
+                    + " Default: the machine's own node if it belongs to a cluster.")
     private @Nullable Integer node;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "The machine's corosync.conf, if its engine is started with another than /etc/corosync/corosync.conf.")
+                    "The machine's corosync.conf, if corosync is started with a file other than /etc/corosync/corosync.conf.")
     private @Nullable Path conf;
 
     @Mixin
@@ -55,7 +58,11 @@ public final class Patient {
         return survey(true);
     }
 
-    /** @param asksOthers those of a local cluster are always looked at */
+    /**
+     * Returns a collector for the selected cluster.
+     *
+     * @param asksOthers whether to query the other nodes; the nodes of a local cluster are always queried
+     */
     public Survey survey(boolean asksOthers) throws CommandFailure {
         Gatherer gatherer = gatherer();
         if (!gatherers.isEmpty()) {
@@ -70,7 +77,7 @@ public final class Patient {
         return conf == null ? new ServedSurvey(SurveyServer.SOCKET, asksOthers, direct) : direct;
     }
 
-    /** Of the node that asks. */
+    /** Returns the collector for the node from which the cluster is examined. */
     public Gatherer gatherer() throws CommandFailure {
         if (own == null) {
             own = isPractice()
@@ -107,7 +114,10 @@ public final class Patient {
                 new Site.Practice(node.name(), node.clientSockets(), node.state(), pids));
     }
 
-    /** For asking, so that the answer is there within five seconds: the first one of the process's start. */
+    /**
+     * Returns the time for the next round of queries, which aims at a result within five seconds. The first round
+     * counts from the start of the process.
+     */
     public Duration nextBudget() {
         long spentMs = hasAsked ? 0 : Gatherer.processAgeMs();
         hasAsked = true;

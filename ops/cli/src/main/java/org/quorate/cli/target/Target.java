@@ -31,23 +31,23 @@ import org.quorate.tools.libqb.LibqbAccess;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options that say which daemon, and the way to it. */
+/** The options that select a daemon, and the code that connects to it. */
 public final class Target {
-    /** Name service that does not answer must not hold up a status. */
+    /** The timeout of a reverse lookup. An unresponsive name service must not delay a status query. */
     private static final long NAME_BUDGET_MS = 200;
 
     @Option(
             names = "--node",
             paramLabel = "N",
             description =
-                    "Node N of the local cluster made by 'quorate up'. Default: the machine's own daemon if the machine"
-                            + " belongs to a cluster, else the first node that runs.")
+                    "Use node N of the local test cluster ('quorate up'). Default: the machine's own daemon if the machine"
+                            + " belongs to a cluster, otherwise the first running test node.")
     private @Nullable Integer node;
 
     @Option(
             names = "--socket",
             paramLabel = "FILE",
-            description = "Control socket of the daemon (that of the machine's own: /run/quorate/control.sock).")
+            description = "The control socket of the daemon (the machine's own is /run/quorate/control.sock).")
     private @Nullable Path socket;
 
     @Mixin
@@ -63,7 +63,10 @@ public final class Target {
         this.machine = machine;
     }
 
-    /** Takes these options out of a compatible tool's words and returns the rest. Not by picocli, which takes longer than the tool. */
+    /**
+     * Removes these options from the arguments of a corosync-compatible tool, and returns the rest. It does not use
+     * picocli, which takes longer than the tool itself.
+     */
     public List<String> takeOptions(List<String> words) throws CommandFailure {
         List<String> rest = new ArrayList<>();
         for (Iterator<String> each = words.iterator(); each.hasNext(); ) {
@@ -86,12 +89,12 @@ public final class Target {
         }
     }
 
-    /** Whether the command line says which daemon. */
+    /** Returns whether the command line selects a daemon. */
     public boolean isNamed() {
         return node != null || socket != null || local.isChosen();
     }
 
-    /** To the daemon meant, by its control socket if that is possible. */
+    /** Connects to the selected daemon, through its control socket if possible. */
     public ClusterAccess connect(Duration budget) throws CommandFailure, ClusterAccessException {
         ClusterAccess own = isNamed() ? null : machinesDaemon(budget);
         return own != null ? own : ControlClient.connect(controlSocket(), budget);
@@ -106,7 +109,7 @@ public final class Target {
         }
     }
 
-    /** To the daemon meant, for what the control socket does not offer. */
+    /** Connects to the selected daemon through libqb IPC, for requests that the control socket does not offer. */
     public LibqbAccess connectLibqb(Duration budget) throws ClusterAccessException {
         try {
             LibqbAccess own = isNamed() ? null : machinesLibqb(budget);
@@ -120,7 +123,7 @@ public final class Target {
             Path sockets = control.toAbsolutePath().resolveSibling(LocalNode.CLIENT_SOCKETS);
             if (socket != null && !Files.isDirectory(sockets)) {
                 System.err.println(
-                        "quorate: this needs the daemon's --client-sockets; with --socket they are looked for in "
+                        "quorate: this needs the daemon's --client-sockets; with --socket they are expected in "
                                 + sockets);
             }
             return LibqbAccess.connect(sockets, budget);
@@ -133,7 +136,7 @@ public final class Target {
         return new ClusterAccessException(StatusCode.LIBRARY, String.valueOf(nothingFound.getMessage()), nothingFound);
     }
 
-    /** {@code null} if none runs. */
+    /** Connects to the machine's daemon, or returns {@code null} if none is running. */
     private @Nullable ClusterAccess machinesDaemon(Duration budget) throws CommandFailure, ClusterAccessException {
         if (!Files.isWritable(machine.controlSocket())) {
             return machinesLibqb(budget);
@@ -144,12 +147,15 @@ public final class Target {
             if (failed.status() == StatusCode.TIMEOUT) {
                 throw failed;
             }
-            // the socket may be left over from before corosync took our place
+            // The socket may be stale, from before corosync replaced Quorate.
             return machinesLibqb(budget);
         }
     }
 
-    /** {@code null} if none runs, or beside a local cluster only the one at 127.0.0.1 that distributions start. */
+    /**
+     * Connects to the machine's daemon through libqb IPC. Returns {@code null} if none is running, or if a local
+     * cluster is running and the daemon is only the one on 127.0.0.1 that distributions start.
+     */
     private @Nullable LibqbAccess machinesLibqb(Duration budget) throws CommandFailure, ClusterAccessException {
         if (!LibqbAccess.mayBeServed()) {
             return null;
@@ -158,7 +164,7 @@ public final class Target {
         try {
             return practising && isOnlyOnLoopback(budget) ? null : LibqbAccess.connect(budget);
         } catch (ClusterAccessException failed) {
-            // where the daemon does not tell this user, the machine's files decide
+            // If the daemon denies this user access, the machine's files decide which cluster is meant.
             boolean closed = failed.status() == StatusCode.ACCESS || failed.status() == StatusCode.SECURITY;
             if (failed.status() == StatusCode.LIBRARY || (practising && closed)) {
                 return null;
@@ -173,7 +179,7 @@ public final class Target {
         }
     }
 
-    /** Socket of the daemon meant. */
+    /** Returns the control socket of the selected daemon. */
     Path controlSocket() throws CommandFailure {
         if (node != null) {
             return LocalCluster.node(local.playground(), node).controlSocket();
@@ -189,18 +195,21 @@ public final class Target {
         }
         if (local.openPlayground() == null) {
             throw new CommandFailure(
-                    "no daemon found: this machine belongs to no cluster, and there is no local one in "
+                    "no daemon found: this machine belongs to no cluster, and there is no local test cluster in "
                             + local.directory() + "; 'quorate up' starts one");
         }
         return local.firstRunning().controlSocket();
     }
 
-    /** As {@link #controlSocket}, for tools of which people expect the machine's state: says if it is another's. */
+    /**
+     * Returns the same as {@link #controlSocket}, but prints a notice if it falls back to a local cluster, because
+     * users expect the corosync tools to show the machine's state.
+     */
     Path toolSocket() throws CommandFailure {
         Path found = controlSocket();
         if (!isNamed() && !found.equals(machine.controlSocket())) {
-            System.err.println("quorate: this machine belongs to no cluster; this is "
-                    + local.firstRunning().name() + " of the local one in " + local.directory());
+            System.err.println("quorate: this machine belongs to no cluster; showing "
+                    + local.firstRunning().name() + " of the local test cluster in " + local.directory());
         }
         return found;
     }
@@ -209,22 +218,25 @@ public final class Target {
         if (Files.exists(machine.controlSocket())) {
             return machine.controlSocket();
         }
-        throw new CommandFailure("state unknown: this machine belongs to a cluster, and no daemon runs for it ("
+        throw new CommandFailure("state unknown: this machine belongs to a cluster, but its daemon is not running ("
                 + machine.controlSocket()
                 + " is missing, and no corosync answers)" + local.insteadOfMachine());
     }
 
-    /** The daemon is looked for when a tool wants it, not for its help. */
+    /**
+     * Returns the environment for a tool. The daemon is looked up only when the tool connects, so its help works
+     * without one.
+     */
     public ToolEnvironment toolEnvironment() {
         return environmentOf(this::connectTool);
     }
 
-    /** For the tools, over this process's streams. */
+    /** Returns an environment for a tool that uses this process's standard streams. */
     public static ToolEnvironment environmentOf(ToolEnvironment.Connector connector) {
         return new ToolEnvironment(System.out, System.err, connector, Target::now, Target::nameOf);
     }
 
-    /** What a command says when the daemon could not be asked: the state is unknown, never empty. */
+    /** Returns the error for a daemon that could not be queried. The state is reported as unknown, never as empty. */
     public static CommandFailure unknown(ClusterAccessException failed) {
         int exitCode = failed.status() == StatusCode.TIMEOUT ? ExitCode.TIMEOUT : ExitCode.ERROR;
         return new CommandFailure(exitCode, "state unknown: " + failed.getMessage());
@@ -253,7 +265,10 @@ public final class Target {
         }
     }
 
-    /** By the offset alone: for a zone's rules Java would search all jars, a fifth of a tool's time. */
+    /**
+     * Returns the current time with a fixed offset. Loading a time zone's rules makes Java search all jars, which takes
+     * a fifth of a tool's run time.
+     */
     private static ZonedDateTime now() {
         Instant now = Instant.now();
         return now.atZone(ZoneOffset.ofTotalSeconds(TimeZone.getDefault().getOffset(now.toEpochMilli()) / 1000));

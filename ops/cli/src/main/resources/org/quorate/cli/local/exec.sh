@@ -1,12 +1,12 @@
 # shellcheck shell=sh
-# Runs a program in a mount name space where the libraries of corosync's clients find one node of a local cluster.
-# $1: the node's folder; the rest: the program. libqb takes sockets in a directory, in the place of names that the whole machine has, if
-# /etc/libqb/force-filesystem-sockets exists; Debian's looks in /tmp, its default is /var/run.
+# Runs a program in a mount namespace in which corosync's client libraries connect to one node of a local cluster.
+# $1 is the node's directory, and the other arguments are the program. If /etc/libqb/force-filesystem-sockets exists, libqb uses socket
+# files instead of machine-wide abstract sockets. Debian's libqb looks for them in /tmp; the upstream default is /var/run.
 set -eu
 node=$1
 shift
 
-# A directory that looks like $1 and can get other entries: what is there stays where it was, and is linked to.
+# Creates a writable stand-in for the directory $1, with a symbolic link to each of its existing entries.
 layer() {
     top=$node/exec$1
     mkdir -p "$top"
@@ -20,7 +20,7 @@ layer() {
     done
 }
 
-# $1 links to $2, whatever is there
+# Replaces $1 with a symbolic link to $2.
 replace() {
     rm -f "$1"
     ln -s "$2" "$1"
@@ -36,7 +36,7 @@ for service in cfg cmap cpg pve2 quorum votequorum; do
     replace "$node/exec/run/$service" "$node/ipc/$service"
     replace "$node/exec/tmp/$service" "$node/ipc/$service"
 done
-# so that our own tools find it, too
+# These links let Quorate's own tools find the node too.
 rm -f "$node/exec/run/quorate" "$node/exec/run/pve-cluster"
 mkdir "$node/exec/run/quorate" "$node/exec/run/pve-cluster"
 ln -s "$node/control.sock" "$node/exec/run/quorate/control.sock"
@@ -44,7 +44,7 @@ ln -s "$node/fs/control.sock" "$node/exec/run/pve-cluster/control.sock"
 QUORATE_CLIENT_SOCKETS=$node/ipc
 export QUORATE_CLIENT_SOCKETS
 
-# /tmp last: the node's folder may be in it, and then has its name by a link
+# /tmp is mounted last, because the node's directory may be in it. Afterwards that directory is reached through a link.
 here=$(pwd)
 mount --rbind "$node/exec/etc" /etc
 mount --rbind "$node/exec/run" /run

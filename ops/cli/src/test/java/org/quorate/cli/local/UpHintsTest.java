@@ -10,7 +10,7 @@ import org.quorate.cli.playground.Playground;
 import org.quorate.cli.target.LocalCluster;
 import picocli.CommandLine;
 
-/** What people copy from the end of {@code quorate up}. */
+/** Tests the commands that users copy from the end of the output of {@code quorate up}. */
 final class UpHintsTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit
@@ -34,8 +34,8 @@ final class UpHintsTest {
         assertThat(hints(5))
                 .contains("quorate kill 5")
                 .contains("partition 1,2,3,4/5")
-                .contains("3 of 5 nodes have quorum");
-        assertThat(hints(2)).contains("2 of 2 nodes have quorum, fewer have not");
+                .contains("Quorum needs 3 of 5 nodes");
+        assertThat(hints(2)).contains("Quorum needs 2 of 2 nodes. With fewer");
         assertThat(hints(1)).doesNotContain("kill").doesNotContain("partition");
     }
 }

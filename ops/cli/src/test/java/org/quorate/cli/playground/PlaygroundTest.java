@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The folder of a local cluster. */
+/** Tests the directory of a local cluster. */
 final class PlaygroundTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit
@@ -58,7 +58,9 @@ final class PlaygroundTest {
         assertThatIOException().isThrownBy(() -> Playground.open(directory)).withMessageContaining("damaged");
     }
 
-    /** Corosync's own ports from 5405 on may be wanted by the machine's cluster, which may have a loopback address, too. */
+    /**
+     * The machine's own cluster may also use a loopback address, and need corosync's default ports from 5405 upwards.
+     */
     @Test
     void eachHasPortsOfItsOwn() throws IOException {
         Playground made = Playground.create(directory.resolve("up"), 2, 2);
@@ -97,7 +99,7 @@ final class PlaygroundTest {
         assertThat(Playground.removeUnfinished(folder)).isFalse();
     }
 
-    /** Below /tmp anybody can make the folder first, and put links into it while it is being removed. */
+    /** In /tmp, anyone can create the directory first, and put symbolic links into it while it is being removed. */
     @Test
     void whatAnotherUserHasBegunIsLeftAlone() throws IOException {
         Path folder = Files.createDirectory(directory.resolve("up"));

@@ -13,7 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.command.CommandFailure;
 
-/** Whose state a command asks for that names no node: the machine's, if the machine belongs to a cluster, running or not. */
+/**
+ * Tests which cluster a command addresses by default: the machine's own if it belongs to one, whether or not that is
+ * running.
+ */
 final class MachineClusterTest {
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit
