@@ -1,4 +1,6 @@
-/** Many nodes over a virtual network in virtual time, faults from a seed, invariants. */
+/**
+ * Runs many nodes over a virtual network in virtual time, injects faults that a seed determines, and checks invariants.
+ */
 module org.quorate.simulation {
     requires transitive org.quorate.engine;
     requires transitive org.quorate.clusterfs;

@@ -11,13 +11,13 @@ import org.quorate.base.RandomSource;
 import org.quorate.config.host.DefaultPaths;
 
 /**
- * The corosync.conf of a simulated cluster. Addresses are 10.77+link.0.N, names nodeN; what a real cluster would be configured
- * with is read by the real reader, so derived values and defaults are the product's own.
+ * Builds the corosync.conf of a simulated cluster. Node N is named nodeN and has the address 10.(77+link).0.N on each
+ * link. The real configuration reader parses the file, so derived values and defaults are those of the product.
  */
 public final class ClusterPlan {
     static final String PATH = DefaultPaths.COROSYNC_CONF;
     static final int KEY_BYTES = 256;
-    /** The key is drawn from this, so that equal plans give equal runs. */
+    /** The seed of the authkey. It is fixed, so that equal configurations give equal runs. */
     private static final long KEY_SEED = 0x51;
 
     private final int nodes;
@@ -33,7 +33,7 @@ public final class ClusterPlan {
         this.nodes = nodes;
     }
 
-    /** Nodes 1..n with one link, without crypto, with votequorum and every default. */
+    /** Returns a builder for nodes 1..n with one link, no crypto, votequorum and default settings. */
     public static ClusterPlan ofNodes(int nodes) {
         if (nodes < 1 || nodes > 250) {
             throw new IllegalArgumentException("a simulated cluster has 1..250 nodes, not " + nodes);
@@ -41,13 +41,13 @@ public final class ClusterPlan {
         return new ClusterPlan(nodes);
     }
 
-    /** Redundant links, 1..8. */
+    /** Sets the number of redundant links, 1..8. */
     public ClusterPlan links(int count) {
         links = count;
         return this;
     }
 
-    /** For example {@code aes256}, {@code sha256}. */
+    /** Sets the cipher and the hash, for example {@code aes256} and {@code sha256}. */
     public ClusterPlan crypto(String cipher, String hash) {
         crypto = "crypto_cipher: " + cipher + "\n  crypto_hash: " + hash;
         return this;
@@ -65,22 +65,25 @@ public final class ClusterPlan {
         return this;
     }
 
-    /** Gives a node other than one vote. */
+    /** Sets the votes of a node, which are 1 by default. */
     public ClusterPlan votes(int nodeId, int count) {
         votes.put(nodeId, count);
         return this;
     }
 
-    /** Lets the file of one node list only some nodes, itself among them: it was not told of a change, or it alone was. */
+    /**
+     * Gives one node a corosync.conf that lists only some nodes, including itself. This models a node that missed a
+     * change, or the only node that received one.
+     */
     public ClusterPlan nodeList(int nodeId, List<Integer> listed) {
         if (!listed.contains(nodeId)) {
-            throw new IllegalArgumentException("the nodelist of node " + nodeId + " has to list it");
+            throw new IllegalArgumentException("the nodelist of node " + nodeId + " must include that node");
         }
         nodeLists.put(nodeId, List.copyOf(listed));
         return this;
     }
 
-    /** Puts every node before a flight recorder that holds about so many bytes; 0 for none. */
+    /** Attaches a flight recorder of about this many bytes to every node. 0 disables recording. */
     public ClusterPlan recording(long bytes) {
         recordingBytes = bytes;
         return this;
@@ -90,7 +93,7 @@ public final class ClusterPlan {
         return recordingBytes;
     }
 
-    /** The file of all nodes but those with a nodelist of their own. */
+    /** Returns the corosync.conf of all nodes that have no nodelist of their own. */
     public String corosyncConf() {
         return corosyncConf(IntStream.rangeClosed(1, nodes).boxed().toList());
     }
@@ -125,12 +128,12 @@ public final class ClusterPlan {
         return text.append("}\n").toString();
     }
 
-    /** Builds the cluster; nothing runs before {@link SimulatedCluster#startAll} or a node's start. */
+    /** Builds the cluster. Nothing runs until {@link SimulatedCluster#startAll} is called or a node is started. */
     public SimulatedCluster build(long seed, Observer observer) {
         return new SimulatedCluster(hosts(), recordingBytes, seed, observer);
     }
 
-    /** {@code device.votes: 1} is a key in a section of its own. */
+    /** Expands a dotted key such as {@code device.votes: 1} into a nested section. */
     private static String nested(String line) {
         String[] parts = line.split("\\.", 2);
         return parts.length == 2 && parts[0].matches("[a-z]+") ? parts[0] + " {\n" + nested(parts[1]) + "\n}" : line;

@@ -3,14 +3,14 @@ package org.quorate.simulation;
 import java.util.Arrays;
 
 /**
- * What happens next in a simulated cluster: a heap of events by virtual time, then by the order of scheduling, so that a run depends
- * on nothing but its seed. Four children a node and the times apart from the events, for the memory they are read from is most of the
- * cost.
+ * The pending events of a simulated cluster. They are ordered by virtual time and then by the order of scheduling, so
+ * that a run depends only on its seed. The heap has four children per node and stores the times separately from the
+ * events, because memory access is most of the cost.
  */
 final class EventQueue {
     private static final int CHILDREN = 4;
 
-    /** Something that happens at an instant. Instances may be pooled: an event is free again once it runs. */
+    /** Something that happens at an instant. Instances may be pooled: an event can be reused as soon as it runs. */
     abstract static class Event {
         private long atNanos;
 
@@ -38,7 +38,7 @@ final class EventQueue {
         int hole = size++;
         while (hole > 0) {
             int parent = (hole - 1) / CHILDREN;
-            // what is scheduled later comes later
+            // Among events with equal times, the one that is scheduled later runs later.
             if (times[parent] <= atNanos) {
                 break;
             }
@@ -52,7 +52,7 @@ final class EventQueue {
         return size == 0;
     }
 
-    /** Time of the next event in ns; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the time of the next event in ns, or {@link Long#MAX_VALUE} if there is none. */
     long nextNanos() {
         return size == 0 ? Long.MAX_VALUE : times[0];
     }
@@ -76,7 +76,7 @@ final class EventQueue {
         return first;
     }
 
-    /** -1 if there is none. */
+    /** Returns the index of the earliest child, or -1 if there is none. */
     private int earliestChild(int parent) {
         int from = CHILDREN * parent + 1;
         if (from >= size) {

@@ -17,11 +17,11 @@ import org.quorate.knet.SendError;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
- * Somebody who has the cluster's key and a machine that stands where a node did: its links are up, what it sends is authentic, and
- * none of it is true ({@link Lie}).
+ * A simulated peer that has the cluster's authkey and takes the place of a stopped node. Its links are up and its
+ * packets pass authentication, but all of them are malformed (see {@link Lie}).
  */
 final class Impostor implements DatagramSender, KnetListener {
-    /** Between two lies, and between two looks at the timers of its links. */
+    /** The interval between two malformed packets, and between two polls of its link timers. */
     private static final long PERIOD_NANOS = 10_000_000;
 
     private static final int TOTEM_CHANNEL = 0;
@@ -58,12 +58,12 @@ final class Impostor implements DatagramSender, KnetListener {
         tick();
     }
 
-    /** Changes what it sends from now on. */
+    /** Changes the kind of packets that it sends from now on. */
     void tell(Lie other) {
         lie = other;
     }
 
-    /** Its machine is the node's again. */
+    /** Stops, because the real node has been started again. */
     void leave() {
         isGone = true;
         knet.stop();
@@ -80,7 +80,7 @@ final class Impostor implements DatagramSender, KnetListener {
         }
         timers.setNow(cluster.nowNanos());
         while (timers.expireNext()) {
-            // each expiry does its work
+            // Each timer does its work as it expires.
         }
         for (SimulatedNode victim : cluster.nodes()) {
             if (victim.isRunning()) {
@@ -121,7 +121,7 @@ final class Impostor implements DatagramSender, KnetListener {
         knet.unicast(TOTEM_CHANNEL, to, message, 0, message.length);
     }
 
-    /** A fragment of a message of which the others say something else. */
+    /** Returns a fragment that contradicts the other fragments of its message. */
     private byte[] fragment() {
         byte[] packet = header(0x00, FRAGMENT_HEADER + 1 + random.nextInt(LONGEST - FRAGMENT_HEADER));
         Endian.BIG.putShort(packet, 6, 30_000 + random.nextInt(4));
@@ -161,7 +161,7 @@ final class Impostor implements DatagramSender, KnetListener {
         send(0, to, wire, 0, length, length);
     }
 
-    // ---- the network below its links, and the ring it does not take part in
+    // ---- the network below its links, and the callbacks of knet
 
     @Override
     public void send(int link, int hostId, byte[] buffer, int offset, int length, int segmentSize) {
@@ -183,21 +183,21 @@ final class Impostor implements DatagramSender, KnetListener {
 
     @Override
     public void onMessage(int fromHost, int channel, byte[] buffer, int offset, int length) {
-        // what the others say does not matter to it
+        // It ignores what the other nodes send.
     }
 
     @Override
     public void onReachabilityChanged(int hostId, boolean reachable) {
-        // it goes on
+        // It keeps sending regardless.
     }
 
     @Override
     public void onLinkChanged(int hostId, int link, boolean up) {
-        // it goes on
+        // It keeps sending regardless.
     }
 
     @Override
     public void onDataMtuChanged(int mtu) {
-        // its messages are short
+        // Its messages are short, so the MTU does not matter.
     }
 }

@@ -2,9 +2,15 @@ package org.quorate.simulation;
 
 import org.quorate.base.BrokenInvariant;
 
-/** The invariants of a node's own state that a real node does not check ({@link Node#audit}). Ends the run at once. */
+/**
+ * Checks the invariants of a node's internal state that a real node does not check ({@link Node#audit}). A violation
+ * ends the run at once.
+ */
 final class InnerState {
-    /** Inputs between two looks; a prime, so as not to be in step with the token. Broken state mostly stays broken. */
+    /**
+     * The number of inputs between two checks. It is a prime, so that the checks do not fall into step with the token.
+     * Sampling is enough, because broken state usually stays broken.
+     */
     private static final int EVERY = 13;
 
     private int inputs;

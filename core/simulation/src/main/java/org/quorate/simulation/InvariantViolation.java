@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-/** A promise was broken. */
+/** Signals that an invariant was violated. */
 public final class InvariantViolation extends AssertionError {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class InvariantViolation extends AssertionError {
         this.invariant = invariant;
     }
 
-    /** The simple class name of the promise. */
+    /** Returns the simple class name of the invariant. */
     public String invariant() {
         return invariant;
     }

@@ -1,17 +1,23 @@
 package org.quorate.simulation;
 
-/** What an {@link Impostor} sends: packets nobody correct makes, each sort a class of bugs that had a number. */
+/**
+ * The kinds of malformed packets that an {@link Impostor} sends. No correct node produces them, and each stands for a
+ * class of reported bugs.
+ */
 public enum Lie {
-    /** Tokens whose count of requests is not that of the requests in them (CVE-2025-30472). */
+    /** Tokens whose count of retransmit requests differs from the requests that they contain (CVE-2025-30472). */
     TOKENS,
-    /** Joins whose lists are longer than they are, so that their lengths overflow (CVE-2026-35092). */
+    /** Joins that claim longer lists than they contain, so that the length calculation overflows (CVE-2026-35092). */
     JOINS,
-    /** Commit tokens with more or fewer members than entries, or filled beyond their end (CVE-2026-35091). */
+    /** Commit tokens with more or fewer members than entries, or with an index beyond their end (CVE-2026-35091). */
     COMMITS,
-    /** Fragments that contradict each other about how many there are and how long. */
+    /** Fragments that contradict each other about the number of fragments and their lengths. */
     FRAGMENTS,
-    /** Packets of links that do not exist (corosync#506). */
+    /** Packets for links that do not exist (corosync#506). */
     LINKS,
-    /** Datagrams shorter than what authentication and encryption add (CVE-2018-1084), and packets shorter than their header. */
+    /**
+     * Datagrams shorter than the overhead of authentication and encryption (CVE-2018-1084), and packets shorter than
+     * their header.
+     */
     STUBS
 }

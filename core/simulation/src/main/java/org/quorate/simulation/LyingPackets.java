@@ -9,7 +9,7 @@ import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.MembJoin;
 import org.quorate.totem.wire.OrfToken;
 
-/** Messages of the ring whose counts are not those of what is in them, drawn from a seed. */
+/** Generates Totem messages whose count fields do not match their contents. A seed determines the messages. */
 final class LyingPackets {
     private static final int TOKEN_REQUEST_COUNT_AT = 53;
     private static final int JOIN_PROC_COUNT_AT = 17;
@@ -18,10 +18,13 @@ final class LyingPackets {
     private static final int COMMIT_COUNT_AT = 37;
     private static final int LONGEST = 1400;
 
-    /** Of a hold cancel, in bytes. */
+    /** The size of the fields of the shortest message, a token hold cancel, in bytes. */
     private static final int SHORTEST_FIELDS = 12;
 
-    /** Around the limits, and what overflows when it is multiplied by the size of an entry. */
+    /**
+     * The false counts: values near the limits, and values that overflow when they are multiplied by the size of an
+     * entry.
+     */
     private static final int[] COUNTS = {
         -1, Integer.MIN_VALUE, Integer.MAX_VALUE, 0x4000_0000, 0x1000_0000, 0x2000_0001, 31, 60, 89, 385, 1000, 65_536
     };
@@ -34,7 +37,7 @@ final class LyingPackets {
         this.random = random;
     }
 
-    /** A token of the ring that asks for more than is in it. */
+    /** Returns a token of the ring that claims more retransmit requests than it contains. */
     byte[] token(RingId ring) {
         OrfToken token = new OrfToken();
         token.header.nodeId = nodeId;
@@ -79,7 +82,7 @@ final class LyingPackets {
         return cut(bytes, length);
     }
 
-    /** A message of a known kind that ends before its fields do. */
+    /** Returns a message of a known type that is truncated within its fields. */
     byte[] stub(RingId ring) {
         byte[] bytes = token(ring);
         bytes[3] = (byte) random.nextInt(7);

@@ -9,54 +9,60 @@ import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.wire.MembJoin;
 
-/** Sees what the nodes of a run do, as it happens. Must not change the cluster from within a call. */
+/** Observes what the nodes of a run do, as it happens. An observer must not change the cluster from within a call. */
 public interface Observer {
-    /** Sees nothing. */
+    /** An observer that ignores everything. */
     Observer NONE = new Observer() {};
 
-    /** Whether lines of this kind are wanted at all. */
+    /** Returns whether this observer wants log lines of this subsystem and level. */
     default boolean isLogEnabled(Subsystem subsystem, Level level) {
         return false;
     }
 
     default void onLog(SimulatedNode node, LogEvent event) {}
 
-    /** A node starts, for the first time or again. */
+    /** Called when a node starts or restarts. */
     default void onStart(SimulatedNode node) {}
 
-    /** A node ended by itself. */
+    /** Called when a node exits by itself. */
     default void onExit(SimulatedNode node, int status, String where) {}
 
-    /** The process of a node is gone, by a crash or an exit. */
+    /** Called when the process of a node has ended, by a crash or an exit. */
     default void onGone(SimulatedNode node) {}
 
     default void onEvent(SimulatedNode node, NodeEvent event) {}
 
-    /** A synchronisation is complete. */
+    /** Called when a node has completed a synchronisation. */
     default void onReady(SimulatedNode node) {}
 
-    /** A service's clients are disconnected before this returns; inside an input of the node. */
+    /**
+     * Called within an input of the node when a service is unloaded. The service's clients must be disconnected before
+     * this returns.
+     */
     default void onServiceUnloading(SimulatedNode node, ServiceId service) {}
 
-    /** A node's disk does not have what the node stored last: it was lost, or an older state is back. */
+    /**
+     * Called when a node's disk no longer holds what the node stored last, because the state was lost or an older one
+     * was restored.
+     */
     default void onStateLost(SimulatedNode node) {}
 
-    /** A packet of the ring protocol goes to the network, with the layout of spec 20 §2; valid only during the call. */
+    /** Called when a Totem packet is sent, with the layout of spec 20 §2. The buffer is valid only during the call. */
     default void onRingPacketSent(SimulatedNode node, byte[] packet, int offset, int length) {}
 
-    /** A join or a leave has arrived at the ring protocol, which may yet ignore it. */
+    /** Called when a join or a leave reaches the ring protocol, which may still ignore it. */
     default void onJoinReceived(SimulatedNode node, MembJoin join) {}
 
-    /** An ordered packet is delivered; the messages that end in it follow. */
+    /** Called when an ordered packet is delivered, before the messages that end in it. */
     default void onRingPacketDelivered(SimulatedNode node, byte[] packet, int offset, int length) {}
 
-    /** A transitional or regular configuration is delivered, in order with the packets. */
+    /** Called when a transitional or regular configuration is delivered, in order with the packets. */
     default void onRingConfiguration(SimulatedNode node, ConfigurationChange change) {}
 
-    /** A message was delivered to a cpg client. The buffer is only valid during the call. */
+    /** Called when a message is delivered to a cpg client. The buffer is valid only during the call. */
     default void onMessage(
             SimulatedNode node, long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {}
 
-    /** A cpg client's group changed. */
+    /** Called when the membership of a cpg client's group changes. */
     default void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {}
 }

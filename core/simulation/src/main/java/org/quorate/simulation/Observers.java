@@ -10,7 +10,7 @@ import org.quorate.services.framework.ServiceId;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.wire.MembJoin;
 
-/** Shows one run to several observers, in their order. */
+/** Forwards every event of a run to several observers, in order. */
 public final class Observers implements Observer {
     private final List<Observer> all;
 

@@ -22,8 +22,8 @@ import org.quorate.config.host.DefaultPaths;
 import org.quorate.engine.Node;
 
 /**
- * A cluster as an operator's corosync.conf describes it: every option counts, only the machines are simulated. Names in place of
- * addresses get one each; a key that the file asks for is made up.
+ * A simulated cluster that is defined by an operator's corosync.conf. Every option takes effect, and only the machines
+ * are simulated. Each host name gets a made-up address, and an authkey is generated if the file needs one.
  */
 public final class OperatorCluster {
     private static final int KEY_BYTES = 256;
@@ -37,10 +37,10 @@ public final class OperatorCluster {
     }
 
     /**
-     * Reads the file for each of its nodes as a start would.
+     * Reads the file once for each of its nodes, as each would at startup.
      *
-     * @param file its name, for errors
-     * @throws RefusedClusterException if it cannot be read, is not valid or has no nodelist
+     * @param file the file name, used in error messages
+     * @throws RefusedClusterException if the file cannot be parsed, is not valid or has no nodelist
      */
     public static OperatorCluster read(String file, byte[] content) throws RefusedClusterException {
         ConfDocument document;
@@ -53,7 +53,7 @@ public final class OperatorCluster {
         List<Section> nodes = nodeList == null ? List.of() : nodeList.sections("node");
         if (nodes.isEmpty()) {
             throw new RefusedClusterException(
-                    file + " has no nodelist; add the nodes there, so that it is known who there is to simulate");
+                    file + " has no nodelist; add one, so that the simulator knows which nodes to simulate");
         }
         Map<String, IpAddress> names = new HashMap<>();
         List<List<IpAddress>> addresses = new ArrayList<>();
@@ -121,12 +121,12 @@ public final class OperatorCluster {
         return IpAddress.of("10.66." + index / 250 + "." + (1 + index % 250));
     }
 
-    /** In the order of the file. */
+    /** Returns the node ids in the order of the file. */
     public List<Integer> nodeIds() {
         return cluster.members().stream().map(Member::nodeId).toList();
     }
 
-    /** The names of nodes that have one. */
+    /** Returns the names of the nodes that have one, by node id. */
     public Map<Integer, String> names() {
         Map<Integer, String> names = new LinkedHashMap<>();
         for (Member member : cluster.members()) {
@@ -142,14 +142,17 @@ public final class OperatorCluster {
         return cluster.knet().links().size();
     }
 
-    /** Whether the file has a quorum device. Only that of the model {@code net} is simulated; another never votes. */
+    /**
+     * Returns whether the file configures a quorum device. Only the model {@code net} is simulated; a device of another
+     * model never votes.
+     */
     public boolean hasQuorumDevice() {
         Cmap map = ReadConfiguration.on(hosts.getFirst()).map();
         return map.getString("quorum.device.model") != null
                 || map.getInteger("quorum.device.votes", CmapType.U32, 0) != 0;
     }
 
-    /** Builds the cluster; nothing runs before {@link SimulatedCluster#startAll} or a node's start. */
+    /** Builds the cluster. Nothing runs until {@link SimulatedCluster#startAll} is called or a node is started. */
     public SimulatedCluster build(long seed, Observer observer) {
         return new SimulatedCluster(hosts, 0, seed, observer);
     }

@@ -22,16 +22,25 @@ import org.quorate.engine.CpgConfiguration;
 import org.quorate.services.cpg.CpgMember;
 
 /**
- * Traffic whose every message is unique, and what each client saw of it. Checks what agreed delivery promises to clients (spec 20
- * §5.8, extended virtual synchrony): no message is made up, altered or delivered twice; messages of one sender come in the order
- * sent; there is one order of all messages that every client's deliveries agree with; a client that lives delivers its own.
+ * Sends cpg messages that are all unique, and records what each client receives. It checks the guarantees of agreed
+ * delivery (spec 20 §5.8, extended virtual synchrony):
+ *
+ * <ul>
+ *   <li>No message is invented, altered or delivered twice.
+ *   <li>The messages of one sender arrive in the order in which they were sent.
+ *   <li>There is one total order of all messages that is consistent with the deliveries of every client.
+ *   <li>A client that stays alive delivers its own messages.
+ * </ul>
  */
 public final class OrderHistory implements Observer {
-    /** Bytes of the identification in front of each payload: node, life of the client, number, then a pattern. */
+    /**
+     * The size of the header of each message, in bytes. It holds the node id, the incarnation of the client and the
+     * message number.
+     */
     private static final int HEADER = 16;
 
     private static final int NOISE_BYTES = 1 << 20;
-    /** Payloads are parts of it, which costs a comparison only. */
+    /** Random bytes. Every payload is a slice of this array, so verifying a payload takes only a comparison. */
     private static final byte[] NOISE = noise();
 
     private static final byte[] GROUP = {'o', 'r', 'd', 'e', 'r'};
@@ -46,13 +55,13 @@ public final class OrderHistory implements Observer {
     private @Nullable String violation;
 
     /**
-     * One life of one client: it is another one after each join.
+     * One incarnation of a client. Each join starts a new one.
      *
-     * @param life counts the joins of all clients of this node, in all of its lives
+     * @param life counts the joins of all clients of this node, across restarts of the node
      */
     public record ClientId(int nodeId, int life) {}
 
-    /** A message: who sent it, and the how-manieth of that client it was. */
+    /** Identifies a message by its sender and its sequence number at that sender. */
     public record MessageId(ClientId sender, long number) {
         @Override
         public String toString() {
@@ -84,15 +93,15 @@ public final class OrderHistory implements Observer {
 
     // ---- what clients do
 
-    /** Joins the node's first client to the group of this traffic, if it has not. */
+    /** Joins the node's first client to the test group, unless it is already a member. */
     public void join(SimulatedNode node) {
         join(node, FIRST_CLIENT);
     }
 
     /**
-     * Joins a client to the group of this traffic, if it has not.
+     * Joins a client to the test group, unless it is already a member.
      *
-     * @param client 1 or more
+     * @param client the number of the client, 1 or more
      */
     public void join(SimulatedNode node, int client) {
         Seat seat = seat(node, client);
@@ -103,7 +112,7 @@ public final class OrderHistory implements Observer {
             if (left.remove(seat)) {
                 running.cpgDisconnect(node.clockNanos(), client);
             }
-            // known before it joins: its first configuration may come from within the call
+            // The client is registered before it joins, because its first configuration may arrive within the call.
             ClientId id = new ClientId(node.nodeId(), livesOfNode.merge(node.nodeId(), 1, Integer::sum));
             seats.put(seat, id);
             StatusCode status = running.cpgJoin(node.clockNanos(), client, pidOf(node.nodeId(), client), GROUP);
@@ -116,12 +125,12 @@ public final class OrderHistory implements Observer {
         });
     }
 
-    /** The client leaves the group in good order, if it is in it. */
+    /** Makes the client leave the group cleanly, if it is a member. */
     public void leave(SimulatedNode node, int client) {
         if (seats.containsKey(seat(node, client))) {
             node.input(running -> {
                 StatusCode status = running.cpgLeave(node.clockNanos(), client);
-                // BUSY: its join is still on the way (spec 30 §3.2)
+                // BUSY means that its join has not been delivered yet (spec 30 §3.2).
                 if (status != StatusCode.OK
                         && status != StatusCode.TRY_AGAIN
                         && status != StatusCode.BUSY
@@ -132,7 +141,10 @@ public final class OrderHistory implements Observer {
         }
     }
 
-    /** A client that left is out when its group says so. */
+    /**
+     * Records a client's view of its group. A client that leaves counts as a member until its group reports that it has
+     * left.
+     */
     @Override
     public void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {
         views.put(
@@ -150,14 +162,14 @@ public final class OrderHistory implements Observer {
         }
     }
 
-    /** The client's process dies. */
+    /** Kills the client's process. */
     public void die(SimulatedNode node, int client) {
         if (seats.remove(seat(node, client)) != null) {
             node.input(running -> running.cpgDisconnect(node.clockNanos(), client));
         }
     }
 
-    /** The process id the other members see. */
+    /** Returns the process id that the other members see. */
     public static int pidOf(int nodeId, long client) {
         return FIRST_PID + nodeId + 1000 * (int) (client - FIRST_CLIENT);
     }
@@ -166,7 +178,7 @@ public final class OrderHistory implements Observer {
         return new Seat(node.nodeId(), node.incarnation(), client);
     }
 
-    /** As {@link #send(SimulatedNode, int, int)}, by the node's first client. */
+    /** Sends a message from the node's first client, like {@link #send(SimulatedNode, int, int)}. */
     public boolean send(SimulatedNode node, int length) {
         return send(node, FIRST_CLIENT, length);
     }
@@ -174,7 +186,7 @@ public final class OrderHistory implements Observer {
     /**
      * Sends one message of {@code length} bytes, 16 or more.
      *
-     * @return whether the node took it
+     * @return whether the node accepted it
      */
     public boolean send(SimulatedNode node, int client, int length) {
         ClientId sender = seats.get(seat(node, client));
@@ -185,7 +197,7 @@ public final class OrderHistory implements Observer {
         byte[] message = encode(new MessageId(sender, number), length);
         boolean[] taken = new boolean[1];
         node.input(running -> {
-            // counted before it is sent: a node alone delivers from within the call
+            // The message is counted before it is sent, because a node that is alone delivers it within the call.
             numbers.put(sender, number + 1);
             taken[0] = running.cpgSend(node.clockNanos(), client, message, 0, message.length) == StatusCode.OK;
             if (!taken[0]) {
@@ -211,7 +223,7 @@ public final class OrderHistory implements Observer {
         return message;
     }
 
-    /** Whether what follows the identification of a message is what was sent. */
+    /** Returns whether the payload after the header is what was sent. */
     private static boolean isUnaltered(MessageId id, byte[] buffer, int offset, int length) {
         int end = offset + length;
         for (int at = offset + HEADER, from = noiseOf(id); at < end; from = 0) {
@@ -230,7 +242,10 @@ public final class OrderHistory implements Observer {
         return noise;
     }
 
-    /** Where in the noise the payload of a message begins: neighbours in one stream have nothing in common. */
+    /**
+     * Returns the offset of a message's payload in {@link #NOISE}. Consecutive messages of one sender get unrelated
+     * offsets.
+     */
     private static int noiseOf(MessageId id) {
         return (int) RandomSource.seeded(pattern(id)).nextLong() & (NOISE_BYTES - 1);
     }
@@ -239,7 +254,7 @@ public final class OrderHistory implements Observer {
         return ((long) id.sender().nodeId() << 48) ^ ((long) id.sender().life() << 32) ^ id.number();
     }
 
-    /** Which message of this kind of traffic these bytes are, or {@code null} if they are too short to be one. */
+    /** Returns the id of the test message in these bytes, or {@code null} if they are too short to be one. */
     public static @Nullable MessageId identify(byte[] buffer, int offset, int length) {
         if (length < HEADER) {
             return null;
@@ -250,19 +265,20 @@ public final class OrderHistory implements Observer {
 
     // ---- what clients see
 
-    /** Nothing is thrown from here: it would be the node's failure. */
+    /** Records a delivery. It never throws, because the exception would look like a failure of the node. */
     @Override
     public void onMessage(
             SimulatedNode node, long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
         deliveries++;
         MessageId id = identify(buffer, offset, length);
         if (left.contains(seat(node, client))) {
-            return; // until it closes its connection, as with the original (spec 30 §3.2)
+            return; // As with corosync, a client that has left receives messages until it closes its connection (spec
+            // 30 §3.2).
         }
         ClientId receiver = seats.get(seat(node, client));
         if (id == null || receiver == null) {
-            violate(node + " delivered " + length + " bytes that "
-                    + (id == null ? "nobody sent" : "its client " + client + " did not join for"));
+            violate(node + " delivered " + length + " bytes "
+                    + (id == null ? "that nobody sent" : "to its client " + client + ", which has not joined"));
             return;
         }
         if (id.number() < 0 || id.number() >= numbers.getOrDefault(id.sender(), 0L)) {
@@ -270,7 +286,7 @@ public final class OrderHistory implements Observer {
             return;
         }
         if (!isUnaltered(id, buffer, offset, length) || id.sender().nodeId() != senderNodeId) {
-            violate(node + " delivered " + id + " altered");
+            violate(node + " delivered " + id + " with altered content");
             return;
         }
         Long before =
@@ -287,19 +303,19 @@ public final class OrderHistory implements Observer {
         }
     }
 
-    /** Messages the node's present first client delivered so far, in order. */
+    /** Returns the messages that the node's current first client has delivered so far, in order. */
     public List<MessageId> deliveredBy(SimulatedNode node) {
         ClientId client = seats.get(seat(node, FIRST_CLIENT));
         return client == null ? List.of() : delivered.getOrDefault(client, List.of());
     }
 
-    /** Messages the node took from its present first client. */
+    /** Returns how many messages the node has accepted from its current first client. */
     public long sentBy(SimulatedNode node) {
         ClientId client = seats.get(seat(node, FIRST_CLIENT));
         return client == null ? 0 : numbers.getOrDefault(client, 0L);
     }
 
-    /** What the clients that are in the group on running nodes were told last of it. */
+    /** Returns the latest view of the group of each client that is a member and whose node is running. */
     public SortedMap<MemberId, SortedSet<MemberId>> viewsOfTheLiving(SimulatedCluster cluster) {
         SortedMap<MemberId, SortedSet<MemberId>> living = new TreeMap<>();
         seats.keySet().forEach(seat -> {
@@ -313,12 +329,12 @@ public final class OrderHistory implements Observer {
         return living;
     }
 
-    /** Messages all nodes took. */
+    /** Returns how many messages all nodes have accepted. */
     public long accepted() {
         return accepted;
     }
 
-    /** Messages delivered to all clients. */
+    /** Returns how many messages have been delivered to all clients. */
     public long deliveries() {
         return deliveries;
     }
@@ -326,7 +342,7 @@ public final class OrderHistory implements Observer {
     // ---- checks
 
     /**
-     * What was wrong so far with a single message.
+     * Checks for the violations that concern a single message.
      *
      * @throws AssertionError naming the first violation
      */
@@ -337,7 +353,7 @@ public final class OrderHistory implements Observer {
     }
 
     /**
-     * Checks everything recorded so far: each message, and that one order exists which all clients agree with.
+     * Checks everything recorded so far: each message, and that one total order is consistent with all clients.
      *
      * @throws AssertionError naming the first violation
      */
@@ -346,7 +362,10 @@ public final class OrderHistory implements Observer {
         checkOneOrder();
     }
 
-    /** Checks that the clients the node has now delivered all their own messages; call it when the cluster is quiet. */
+    /**
+     * Checks that the node's current clients have delivered all their own messages. Call it only when the cluster is
+     * idle.
+     */
     public void checkSelfDelivery(SimulatedNode node) {
         seats.forEach((seat, client) -> {
             if (seat.nodeId() == node.nodeId() && seat.incarnation() == node.incarnation()) {
@@ -365,7 +384,10 @@ public final class OrderHistory implements Observer {
         }
     }
 
-    /** Each client's deliveries are a chain; all chains together must not go in a circle. */
+    /**
+     * Checks that a total order exists. The deliveries of each client form a chain, and the union of all chains must
+     * have no cycle.
+     */
     private void checkOneOrder() {
         Map<MessageId, Set<MessageId>> successors = new HashMap<>();
         Map<MessageId, Integer> predecessors = new HashMap<>();

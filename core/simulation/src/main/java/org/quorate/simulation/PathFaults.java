@@ -1,19 +1,22 @@
 package org.quorate.simulation;
 
 /**
- * What the network does to datagrams going one way between two nodes over one link.
+ * The faults that the network applies to datagrams in one direction between two nodes on one link.
  *
- * @param delayNanos least time on the way
- * @param jitterNanos up to this is added, uniformly; more than the gap between two datagrams reorders them
- * @param loss probability 0..1 of a datagram being lost
- * @param bursts probability 0..1 that a datagram begins a burst of losses
- * @param burstDatagrams how many datagrams in a row a burst loses at most, 1 or more; each burst draws its own
- * @param reordering probability 0..1 of a datagram being held back by {@code reorderNanos}, so that later ones overtake it
- * @param reorderNanos how long
- * @param duplication probability 0..1 of its arriving a second time, with a jitter of its own
- * @param corruption probability 0..1 of one of its bits being flipped; without crypto it is then lost, because the receiver's
- *     kernel compares the checksum
- * @param cut nothing passes
+ * @param delayNanos the minimum transit time
+ * @param jitterNanos the maximum extra delay, distributed uniformly; datagrams are reordered if it exceeds the gap
+ *     between them
+ * @param loss the probability (0..1) that a datagram is lost
+ * @param bursts the probability (0..1) that a datagram starts a burst of losses
+ * @param burstDatagrams the maximum number of consecutive datagrams that a burst loses, 1 or more; each burst draws its
+ *     own length
+ * @param reordering the probability (0..1) that a datagram is held back by {@code reorderNanos}, so that later ones
+ *     overtake it
+ * @param reorderNanos how long a reordered datagram is held back
+ * @param duplication the probability (0..1) that a datagram arrives a second time, with its own jitter
+ * @param corruption the probability (0..1) that one bit of a datagram is flipped; without crypto the datagram is then
+ *     lost, because the receiver's kernel verifies the checksum
+ * @param cut whether the path drops everything
  */
 public record PathFaults(
         long delayNanos,
@@ -26,7 +29,7 @@ public record PathFaults(
         double duplication,
         double corruption,
         boolean cut) {
-    /** A quiet local network: 100 µs, no faults. */
+    /** A healthy local network, with a delay of 100 µs and no faults. */
     public static final PathFaults NONE = new PathFaults(100_000, 0, 0, 0, 1, 0, 0, 0, 0, false);
 
     public PathFaults {
@@ -38,10 +41,10 @@ public record PathFaults(
                 || !isProbability(reordering)
                 || !isProbability(duplication)
                 || !isProbability(corruption)) {
-            throw new IllegalArgumentException("a probability is 0..1");
+            throw new IllegalArgumentException("a probability must be in the range 0..1");
         }
         if (burstDatagrams < 1) {
-            throw new IllegalArgumentException("a burst loses 1 datagram or more");
+            throw new IllegalArgumentException("a burst must lose at least 1 datagram");
         }
     }
 
@@ -77,7 +80,7 @@ public record PathFaults(
                 cut);
     }
 
-    /** Losses that come in runs. */
+    /** Returns a copy with bursts of consecutive losses. */
     public PathFaults withBursts(double newBursts, int newBurstDatagrams) {
         return new PathFaults(
                 delayNanos,
@@ -92,7 +95,7 @@ public record PathFaults(
                 cut);
     }
 
-    /** Single datagrams that come late. */
+    /** Returns a copy in which single datagrams arrive late. */
     public PathFaults withReordering(double newReordering, long newReorderNanos) {
         return new PathFaults(
                 delayNanos,

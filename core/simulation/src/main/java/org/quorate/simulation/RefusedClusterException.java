@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-/** A configuration cannot be simulated: the message says what and why. */
+/** Signals that a configuration cannot be simulated. The message gives the reason. */
 public final class RefusedClusterException extends Exception {
     private static final long serialVersionUID = 1L;
 

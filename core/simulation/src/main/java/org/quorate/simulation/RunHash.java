@@ -3,8 +3,9 @@ package org.quorate.simulation;
 import org.quorate.base.wire.Endian;
 
 /**
- * A running fingerprint of everything the nodes of a run put out, in order: two runs of one seed must agree to the last bit, or
- * something in a node depends on more than its inputs. FNV-1a in steps of 8 bytes, with a shift that brings the high bits down.
+ * A running fingerprint of all outputs of the nodes in a run, in order. Two runs with the same seed must have the same
+ * fingerprint; otherwise a node depends on more than its inputs. The hash is FNV-1a in steps of 8 bytes, with a shift
+ * that mixes the high bits into the low ones.
  */
 public final class RunHash {
     private static final long BASIS = 0xcbf29ce484222325L;
@@ -22,7 +23,7 @@ public final class RunHash {
         hash = extend(hash, bytes, offset, length);
     }
 
-    /** The fingerprint of some bytes alone: equal for equal bytes, and for others with a chance of 2^-64. */
+    /** Returns the fingerprint of some bytes. Different bytes have the same fingerprint with a probability of 2^-64. */
     public static long of(byte[] bytes, int offset, int length) {
         return extend(BASIS, bytes, offset, length);
     }
@@ -32,7 +33,7 @@ public final class RunHash {
         int end = offset + length;
         int at = offset;
         if (length >= LANES_BYTES) {
-            // a step waits for the one before it: four chains do four times as much meanwhile
+            // Each step depends on the previous one, so four independent chains run up to four times as fast.
             long a = value;
             long b = value + 1;
             long c = value + 2;

@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-/** The monotonic clock of one machine: that of the run, a little too fast or too slow. */
+/** The monotonic clock of one machine. It follows the virtual time of the run, and may run slightly fast or slow. */
 final class SimulatedClock {
     private static final long MILLION = 1_000_000;
 
@@ -9,7 +9,9 @@ final class SimulatedClock {
     private long localAtChangeNanos;
 
     /**
-     * @param ppm how many µs a second the clock is too fast; negative if it is too slow
+     * Sets the drift from now on.
+     *
+     * @param ppm how many µs per second the clock gains; negative if it is slow
      */
     void drift(long nowNanos, int ppm) {
         localAtChangeNanos = local(nowNanos);
@@ -21,13 +23,13 @@ final class SimulatedClock {
         return driftPpm;
     }
 
-    /** What this clock shows at a time of the run. */
+    /** Converts a time of the run to this clock's reading. */
     long local(long nowNanos) {
         long elapsed = nowNanos - changedAtNanos;
         return localAtChangeNanos + elapsed + scaled(elapsed, driftPpm, MILLION);
     }
 
-    /** The first time of the run at which this clock shows {@code localNanos} or more. */
+    /** Returns the earliest time of the run at which this clock reads {@code localNanos} or more. */
     long global(long localNanos) {
         if (driftPpm == 0) {
             return localNanos - localAtChangeNanos + changedAtNanos;
@@ -40,7 +42,7 @@ final class SimulatedClock {
         return global;
     }
 
-    /** {@code value * factor / divisor} for values whose product needs more than 64 bits. */
+    /** Computes {@code value * factor / divisor}, even if the product needs more than 64 bits. */
     private static long scaled(long value, long factor, long divisor) {
         return value / divisor * factor + value % divisor * factor / divisor;
     }

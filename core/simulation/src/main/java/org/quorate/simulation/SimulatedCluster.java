@@ -16,8 +16,8 @@ import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
 
 /**
- * A cluster of real {@link org.quorate.engine.Node}s in virtual time: nothing happens but what the event queue says, everything
- * random comes from one seed, and the same seed gives the same run bit for bit (compare {@link #fingerprint()}).
+ * A cluster of real {@link org.quorate.engine.Node}s in virtual time. The event queue drives everything, and all
+ * randomness comes from one seed, so the same seed gives the same run bit for bit (see {@link #fingerprint()}).
  */
 public final class SimulatedCluster {
     private final EventQueue events = new EventQueue();
@@ -56,11 +56,11 @@ public final class SimulatedCluster {
         for (LinkParameters link : knet.links()) {
             ports[link.link()] = link.port();
         }
-        // without authentication only the checksum stands between a flipped bit and the clients
+        // Without authentication, only the UDP checksum protects the clients from a flipped bit.
         network.setChecksummed(!knet.crypto().isEnabled());
     }
 
-    /** A node as its own file has it: files may differ in whom else they list. */
+    /** Returns a node's entry in its own corosync.conf. The files of different nodes may list different peers. */
     private static Member itself(ClusterConfiguration cluster) {
         return cluster.members().stream()
                 .filter(member -> member.nodeId() == cluster.localNodeId())
@@ -70,7 +70,7 @@ public final class SimulatedCluster {
 
     // ---- time
 
-    /** Virtual time since the beginning, in ns. */
+    /** Returns the virtual time since the start of the run, in ns. */
     public long nowNanos() {
         return nowNanos;
     }
@@ -93,7 +93,7 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Runs until the condition holds, looking after each event.
+     * Runs until the condition holds, and tests it after each event.
      *
      * @return whether it held within {@code millis} ms
      */
@@ -110,9 +110,10 @@ public final class SimulatedCluster {
     }
 
     /**
-     * As {@link #runUntil(BooleanSupplier, long)}, but looks only so often: for conditions that are much work.
+     * Runs like {@link #runUntil(BooleanSupplier, long)}, but tests the condition only periodically. Use it for
+     * expensive conditions.
      *
-     * @param everyMillis between two looks
+     * @param everyMillis the interval between two tests
      */
     public boolean runUntilEach(long everyMillis, BooleanSupplier condition, long millis) {
         long endNanos = nowNanos + millis * 1_000_000L;
@@ -126,10 +127,10 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Runs until the condition holds, looking after each event, or until a time has come.
+     * Runs until the condition holds or a deadline is reached, and tests the condition after each event.
      *
-     * @param endNanos of virtual time, {@link Long#MAX_VALUE} for none
-     * @return whether time goes on: {@code false} if nothing is left to happen and no time was given
+     * @param endNanos the deadline in virtual time, or {@link Long#MAX_VALUE} for none
+     * @return {@code false} if no event is left and no deadline was given, so that time cannot advance
      */
     public boolean runToNext(BooleanSupplier condition, long endNanos) {
         while (!condition.getAsBoolean()) {
@@ -160,7 +161,7 @@ public final class SimulatedCluster {
         }
     }
 
-    /** Events so far: datagrams that arrived, timers that expired, what was scheduled. */
+    /** Returns the number of events so far: datagram arrivals, timer expiries and scheduled actions. */
     public long steps() {
         return steps;
     }
@@ -172,18 +173,18 @@ public final class SimulatedCluster {
         events.schedule(atNanos, wake);
     }
 
-    /** Something to happen at an instant, in ns of virtual time; not before now. */
+    /** Schedules an action at a virtual time, in ns. A time in the past means now. */
     public void schedule(long atNanos, Runnable action) {
         events.schedule(Math.max(atNanos, nowNanos), new Action(action));
     }
 
-    // ---- the machines and what lies between them
+    // ---- the machines and the network
 
     public List<SimulatedNode> nodes() {
         return Collections.unmodifiableList(nodes);
     }
 
-    /** The machine with this node id. */
+    /** Returns the machine with this node id. */
     public SimulatedNode node(int nodeId) {
         return nodes.get(positionOf(nodeId));
     }
@@ -192,7 +193,7 @@ public final class SimulatedCluster {
         nodes.forEach(SimulatedNode::start);
     }
 
-    /** Applies a change to what the network does on every path of a link, or of all links. */
+    /** Changes the faults of the selected network paths. */
     public void setFaults(PathSelection paths, PathChange change) {
         onFault();
         for (int from = 0; from < nodes.size(); from++) {
@@ -206,12 +207,15 @@ public final class SimulatedCluster {
         }
     }
 
-    /** What the network does to datagrams from one node to another on a link. */
+    /** Returns the faults of the path from one node to another on a link. */
     public PathFaults path(int fromNodeId, int toNodeId, int link) {
         return network.path(positionOf(fromNodeId), positionOf(toNodeId), link);
     }
 
-    /** Something is done to the network or to a node, for better or worse. All that is done at one instant counts as one fault. */
+    /**
+     * Records that a fault was injected or repaired, in the network or on a node. All changes at one instant count as
+     * one fault.
+     */
     void onFault() {
         if (lastFaultNanos < nowNanos) {
             previousFaultNanos = lastFaultNanos;
@@ -219,17 +223,20 @@ public final class SimulatedCluster {
         }
     }
 
-    /** When the network was last changed, or a node was started, ended, paused or resumed; in ns of virtual time, -1 for never. */
+    /**
+     * Returns when the network was last changed, or a node was last started, stopped, paused or resumed. The result is
+     * in ns of virtual time, or -1 for never.
+     */
     public long lastFaultNanos() {
         return lastFaultNanos;
     }
 
-    /** As {@link #lastFaultNanos}, of the fault before the last. */
+    /** Returns the time of the fault before the one of {@link #lastFaultNanos}. */
     public long previousFaultNanos() {
         return previousFaultNanos;
     }
 
-    /** Which paths a change concerns: from, to, link. */
+    /** Selects network paths by sender, receiver and link. */
     @FunctionalInterface
     public interface PathSelection {
         PathSelection ALL = (from, to, link) -> true;
@@ -237,13 +244,15 @@ public final class SimulatedCluster {
         boolean includes(int fromNodeId, int toNodeId, int link);
     }
 
-    /** What becomes of a path's faults. */
+    /** Computes the new faults of a path from its current ones. */
     @FunctionalInterface
     public interface PathChange {
         PathFaults apply(PathFaults faults);
     }
 
-    /** Cuts the network so that only nodes of one group reach each other; nodes in no group are alone. */
+    /**
+     * Partitions the network, so that only nodes of the same group reach each other. A node in no group is isolated.
+     */
     public void partition(List<List<Integer>> groups) {
         setFaults(PathSelection.ALL, faults -> faults.withCut(true));
         for (List<Integer> group : groups) {
@@ -251,14 +260,14 @@ public final class SimulatedCluster {
         }
     }
 
-    /** Takes all cuts away; other faults stay. */
+    /** Reconnects all cut paths. Other faults remain. */
     public void heal() {
         setFaults(PathSelection.ALL, faults -> faults.withCut(false));
     }
 
     /**
-     * Puts somebody with the cluster's key in the place of a node that does not run, until it is started; one who is there already
-     * tells this from now on.
+     * Puts an {@link Impostor} in the place of a stopped node until that node is started. If there already is one, it
+     * switches to this kind of packets.
      */
     public void impersonate(int nodeId, Lie lie) {
         SimulatedNode node = node(nodeId);
@@ -270,26 +279,31 @@ public final class SimulatedCluster {
         }
     }
 
-    /** Keeps all datagrams that are sent from now on for so long, as somebody who listens in the network can; those kept before are gone. */
+    /**
+     * Captures all datagrams that are sent during the given time from now, as an eavesdropper could. An earlier capture
+     * is discarded.
+     */
     public void capture(long nanos) {
         network.capture(nowNanos, nowNanos + nanos);
     }
 
-    /** Sends what was captured a second time, in the same rhythm from now on, past all faults. */
+    /**
+     * Sends the captured datagrams again, starting now, with their original timing. No network fault applies to them.
+     */
     public void replay() {
         onFault();
         network.replay(nowNanos);
     }
 
-    /** Sets the MTU of one link's network, in bytes with IP header. */
+    /** Sets the MTU of one link's network, in bytes including the IP header. */
     public void setMtu(int link, int bytes) {
         onFault();
         network.setMtu(link, bytes);
     }
 
     /**
-     * Gives every machine a new key, and a file that asks for encryption with it where it said {@code none}; a node uses both when it
-     * starts or reloads.
+     * Gives every machine a new authkey, and enables encryption in its corosync.conf if that said {@code none}. A node
+     * uses both when it starts or reloads.
      */
     public void changeKeys() {
         byte[] key = new byte[ClusterPlan.KEY_BYTES];
@@ -305,22 +319,24 @@ public final class SimulatedCluster {
         return seed;
     }
 
-    /** The generator of this run's choices: a client's payloads, a schedule's faults. */
+    /** Returns the random generator of this run, which chooses payloads and faults, for example. */
     public RandomSource random() {
         return random;
     }
 
-    /** Of everything the nodes did so far; equal for equal seeds and schedules. */
+    /**
+     * Returns the fingerprint of everything that the nodes have done so far. It is equal for equal seeds and schedules.
+     */
     public long fingerprint() {
         return hash.value();
     }
 
-    /** Datagrams sent so far. */
+    /** Returns the number of datagrams sent so far. */
     public long datagramsSent() {
         return network.sent();
     }
 
-    /** Datagrams lost so far. */
+    /** Returns the number of datagrams lost so far. */
     public long datagramsLost() {
         return network.lost();
     }
@@ -380,7 +396,7 @@ public final class SimulatedCluster {
         }
     }
 
-    /** A node's next timer is due; many are scheduled, so they are used again. */
+    /** The event that a node's next timer is due. These events are frequent, so they are pooled. */
     private final class Wake extends EventQueue.Event {
         private @Nullable SimulatedNode node;
         private int incarnation;

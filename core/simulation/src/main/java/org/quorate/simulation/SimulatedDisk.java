@@ -3,19 +3,19 @@ package org.quorate.simulation;
 import org.quorate.engine.StoredState;
 
 /**
- * The state directory of one machine. A write is normally durable at once; a disk that lies keeps it in a cache that a crash
- * empties, and a broken one refuses it.
+ * The state directory of one machine. A write is normally durable at once. A faulty disk either keeps it in a cache
+ * that a crash empties, or rejects it.
  */
 public final class SimulatedDisk {
-    /** What becomes of the next writes. */
+    /** What happens to subsequent writes. */
     public enum Fault {
         /** Every write is durable. */
         NONE,
-        /** Writes are reported as done and are lost in the next crash. */
+        /** Writes are reported as successful, but are lost in the next crash. */
         LOSING,
         /** The write in progress at the next crash leaves a file that cannot be read. */
         TEARING,
-        /** Writes are refused: the process must end. */
+        /** Writes fail, so the process must exit. */
         FAILING
     }
 
@@ -25,7 +25,7 @@ public final class SimulatedDisk {
     private Fault fault = Fault.NONE;
     private boolean isTorn;
 
-    /** What a process that starts now reads. A torn ring file counts as none (spec 20 §6). */
+    /** Returns what a process that starts now would read. A torn ring id file counts as missing (spec 20 §6). */
     public StoredState read() {
         return written;
     }
@@ -34,7 +34,7 @@ public final class SimulatedDisk {
         return fault;
     }
 
-    /** Takes effect with the next write. */
+    /** Sets the fault, which takes effect with the next write. */
     public void setFault(Fault newFault) {
         fault = newFault;
         if (newFault == Fault.NONE) {
@@ -43,9 +43,7 @@ public final class SimulatedDisk {
         }
     }
 
-    /**
-     * @return whether the disk says it is done
-     */
+    /** Writes the state, and returns whether the disk reports success. */
     boolean write(StoredState state) {
         if (fault == Fault.FAILING) {
             return false;
@@ -59,9 +57,9 @@ public final class SimulatedDisk {
     }
 
     /**
-     * The machine loses power.
+     * Simulates a power failure.
      *
-     * @return whether something is lost that was reported as written
+     * @return whether something was lost that had been reported as written
      */
     boolean crash() {
         if (isTorn) {
@@ -73,18 +71,18 @@ public final class SimulatedDisk {
         return isLost;
     }
 
-    /** Everything is gone. */
+    /** Erases the whole state. */
     void lose() {
         written = StoredState.NEW;
         durable = StoredState.NEW;
     }
 
-    /** Remembers what is there, for {@link #restore}. */
+    /** Takes a backup of the current state for {@link #restore}. */
     void snapshot() {
         first = written;
     }
 
-    /** An old backup is put back. */
+    /** Restores the last backup. */
     void restore() {
         written = first;
         durable = first;

@@ -12,8 +12,8 @@ import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
 /**
- * The machine a simulated node reads its configuration on: its configuration and its key in memory, its own addresses, a table of
- * names.
+ * The environment in which a simulated node reads its configuration: corosync.conf and the authkey in memory, the
+ * machine's addresses, and a table of host names.
  */
 final class SimulatedHost implements HostEnvironment {
     private static final SystemError MISSING = new SystemError(2, "No such file or directory");
@@ -24,7 +24,9 @@ final class SimulatedHost implements HostEnvironment {
     private final Map<String, IpAddress> names;
 
     /**
-     * @param names what the name service knows
+     * Creates a host.
+     *
+     * @param names the host names that can be resolved
      */
     SimulatedHost(Map<String, byte[]> files, String hostName, List<IpAddress> addresses, Map<String, IpAddress> names) {
         this.names = names;
@@ -33,7 +35,10 @@ final class SimulatedHost implements HostEnvironment {
         this.addresses = List.copyOf(addresses);
     }
 
-    /** Replaces the key file, wherever the configuration has it, and has the configuration use it where it says {@code none}. */
+    /**
+     * Replaces the authkey file, wherever the configuration puts it, and enables encryption if the configuration says
+     * {@code none}.
+     */
     void changeKey(byte[] key) {
         files.replaceAll((path, content) -> path.equals(ClusterPlan.PATH) ? encrypted(content) : key);
     }

@@ -9,16 +9,16 @@ import org.quorate.base.RandomSource;
 import org.quorate.config.LinkParameters;
 
 /**
- * The datagram network between simulated nodes: per direction and link a set of {@link PathFaults}, and an MTU per link.
- * Positions are those of the nodes in the cluster, 0..n-1.
+ * The datagram network between simulated nodes. It has one set of {@link PathFaults} for each direction and link, and
+ * one MTU for each link. Nodes are identified by their position in the cluster, 0..n-1.
  */
 final class SimulatedNetwork {
-    /** IP and UDP header bytes of IPv4, which the MTU has to hold too. */
+    /** The size of the IPv4 and UDP headers in bytes, which count against the MTU. */
     private static final int IP_UDP_OVERHEAD = 28;
 
     private static final int MOST_CAPTURED = 50_000;
 
-    /** Of a datagram on its way, which is used again for others: joins and tokens fit. */
+    /** The minimum buffer size of a datagram in flight. Buffers are reused, and joins and tokens fit into this size. */
     private static final int SHORTEST_BUFFER = 512;
 
     private final int size;
@@ -40,7 +40,7 @@ final class SimulatedNetwork {
 
     private record Captured(long afterNanos, int from, int to, int link, byte[] bytes) {}
 
-    /** Where datagrams arrive. */
+    /** Receives the datagrams that arrive. */
     interface Receiver {
         void onArrival(int from, int to, int link, byte[] buffer, int length);
     }
@@ -64,7 +64,10 @@ final class SimulatedNetwork {
         paths[index(from, to, link)] = faults;
     }
 
-    /** Kernels drop what is corrupt by the UDP checksum, which finds each flipped bit; else it arrives as it is. */
+    /**
+     * Sets whether the UDP checksum, which detects every flipped bit, drops corrupt datagrams. Otherwise they arrive
+     * corrupted.
+     */
     void setChecksummed(boolean checksummed) {
         isChecksummed = checksummed;
     }
@@ -77,14 +80,16 @@ final class SimulatedNetwork {
         return mtu[link];
     }
 
-    /** Keeps what is sent from now on until then, at most {@link #MOST_CAPTURED} datagrams. */
+    /** Captures what is sent from now until the end time, up to {@link #MOST_CAPTURED} datagrams. */
     void capture(long nowNanos, long endNanos) {
         captured.clear();
         captureBeginNanos = nowNanos;
         captureEndNanos = endNanos;
     }
 
-    /** Lets what was captured arrive again, as long after now as it was sent after the capture began. */
+    /**
+     * Delivers the captured datagrams again, with the same offsets from now as they had from the start of the capture.
+     */
     void replay(long nowNanos) {
         for (Captured datagram : captured) {
             Flight flight = flight(datagram.from, datagram.to, datagram.link, datagram.bytes, 0, datagram.bytes.length);
@@ -92,17 +97,17 @@ final class SimulatedNetwork {
         }
     }
 
-    /** Datagrams on their way. */
+    /** Returns the number of datagrams in flight. */
     int inFlight() {
         return inFlight;
     }
 
-    /** Datagrams handed to the network so far. */
+    /** Returns the number of datagrams handed to the network so far. */
     long sent() {
         return sent;
     }
 
-    /** Datagrams the network lost so far, those of cut paths included. */
+    /** Returns the number of datagrams lost so far, including those on cut paths. */
     long lost() {
         return lost;
     }
@@ -112,7 +117,9 @@ final class SimulatedNetwork {
     }
 
     /**
-     * @return whether the datagram fits the MTU; if not nothing is sent, as a kernel with path MTU probing does
+     * Sends a datagram.
+     *
+     * @return whether the datagram fits the MTU; if not, nothing is sent, as in a kernel with path MTU probing
      */
     boolean send(long nowNanos, int from, int to, int link, byte[] buffer, int offset, int length) {
         if (length + IP_UDP_OVERHEAD > mtu[link]) {
@@ -139,7 +146,7 @@ final class SimulatedNetwork {
         return true;
     }
 
-    /** When an ICMP error that is sent now arrives; empty if it gets lost. */
+    /** Returns the arrival time of an ICMP error that is sent now, or nothing if it is lost. */
     OptionalLong sendError(long nowNanos, int from, int to, int link) {
         PathFaults faults = path(from, to, link);
         return faults.cut() || isHit(faults.loss())

@@ -36,14 +36,14 @@ import org.quorate.totem.RingObserver;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * One machine of a simulated cluster: a {@link Node} while it runs, and a disk that outlives it. Everything the node puts out is
- * carried out here, in order, and goes into the fingerprint of the run.
+ * One machine of a simulated cluster: a {@link Node} while it runs, and a disk that outlives it. This class carries out
+ * all outputs of the node in order, and adds them to the fingerprint of the run.
  */
 public final class SimulatedNode implements NodeOutputs {
-    /** As the daemon ends when its state cannot be written (spec 50 §2.1). */
+    /** The status with which the daemon exits when it cannot write its state (spec 50 §2.1). */
     static final int STORE_FAILED_STATUS = 21;
 
-    /** When {@code exit-watcher.pl} sends its rounds, in ms after the exit. */
+    /** The times at which {@code exit-watcher.pl} sends the exit notice, in ms after the exit. */
     private static final int[] NOTICE_ROUNDS_MS = {0, 1, 3, 8, 28, 78};
 
     private final SimulatedCluster cluster;
@@ -66,7 +66,7 @@ public final class SimulatedNode implements NodeOutputs {
     private int incarnation;
     private boolean isPaused;
     private boolean isWakeScheduled;
-    /** On the machine's clock. */
+    /** When the process was last resumed, on the machine's clock. */
     private long resumedNanos = -1;
 
     private long wakeNanos;
@@ -80,12 +80,15 @@ public final class SimulatedNode implements NodeOutputs {
     private boolean isStopping;
     private int lastExitStatus = -1;
 
-    /** The exit notice of the process that runs, and that of the last one that exited with one. */
+    /** The exit notice of the running process. The next field holds that of the last process that exited with one. */
     private List<PreparedDatagram> preparedNotice = List.of();
 
     private List<PreparedDatagram> lastNotice = List.of();
 
-    /** Until when the firewall rejects what comes in, and what goes out; in virtual time. */
+    /**
+     * The virtual time until which the firewall rejects incoming datagrams. The next field is the same for outgoing
+     * ones.
+     */
     private long rejectsInputUntilNanos;
 
     private long rejectsOutputUntilNanos;
@@ -108,27 +111,30 @@ public final class SimulatedNode implements NodeOutputs {
         return nodeId;
     }
 
-    /** The cluster that this machine is a part of. */
+    /** Returns the cluster that this machine belongs to. */
     public SimulatedCluster cluster() {
         return cluster;
     }
 
-    /** How many µs a second the machine's clock is too fast; negative if it is too slow. */
+    /** Returns how many µs per second the machine's clock gains. The value is negative if the clock is slow. */
     public int driftPpm() {
         return clock.driftPpm();
     }
 
-    /** Whether the process has been resumed and has yet to run the timers that expired while it was paused. */
+    /** Returns whether the process has been resumed and has yet to run the timers that expired while it was paused. */
     public boolean hasOverdueTimers() {
         return node().nextDeadlineNanos() < now() && node().nextDeadlineNanos() <= resumedNanos;
     }
 
-    /** Of the process, or of the last one if none runs; before the first, what the file says. */
+    /**
+     * Returns the configuration of the running process, or of the last one if none is running. Before the first start,
+     * it is that of the file.
+     */
     public ClusterConfiguration configuration() {
         return running.cluster();
     }
 
-    /** As {@link #configuration}. */
+    /** Returns the cmap of the same process as {@link #configuration}. */
     public Cmap cmap() {
         return cmap;
     }
@@ -141,7 +147,7 @@ public final class SimulatedNode implements NodeOutputs {
         return host;
     }
 
-    /** Votes that the file gives this node. */
+    /** Returns the votes that corosync.conf gives this node. */
     public int configuredVotes() {
         for (Map.Entry<String, CmapValue> entry :
                 cmap.withPrefix("nodelist.node.").entrySet()) {
@@ -154,17 +160,17 @@ public final class SimulatedNode implements NodeOutputs {
         return 1;
     }
 
-    /** How often the node was started; a client of an earlier incarnation is gone. */
+    /** Returns how often the node has been started. Clients of an earlier incarnation no longer exist. */
     public int incarnation() {
         return incarnation;
     }
 
-    /** Whether the process lives, paused or not. */
+    /** Returns whether the process is alive, even if it is paused. */
     public boolean isRunning() {
         return node != null && !node.isOver() && !isMuted;
     }
 
-    /** Whether an orderly stop is under way: it still runs, but not for long. */
+    /** Returns whether a clean shutdown is in progress. */
     public boolean isStopping() {
         return isStopping;
     }
@@ -173,32 +179,35 @@ public final class SimulatedNode implements NodeOutputs {
         return isPaused;
     }
 
-    /** The exit status of the last orderly or fatal end; -1 if it never ended by itself. */
+    /** Returns the status of the last clean or fatal exit, or -1 if the process has never exited by itself. */
     public int lastExitStatus() {
         return lastExitStatus;
     }
 
     /**
-     * The running node, to ask it something.
+     * Returns the running node, so that it can be queried.
      *
-     * @throws IllegalStateException if it does not run
+     * @throws IllegalStateException if it is not running
      */
     public Node node() {
         Node running = node;
         if (running == null) {
-            throw new IllegalStateException("node " + nodeId + " does not run");
+            throw new IllegalStateException("node " + nodeId + " is not running");
         }
         return running;
     }
 
-    /** What the flight recorders of all incarnations hold now, oldest first; none unless the plan says that nodes are recorded. */
+    /**
+     * Returns the current contents of the flight recorders of all incarnations, oldest first. The list is empty unless
+     * recording is enabled.
+     */
     public List<Recording> recordings() {
         return recorders.stream()
                 .map(recorder -> recorder.snapshot("simulation"))
                 .toList();
     }
 
-    /** The state directory, which outlives the process. */
+    /** Returns the state directory, which outlives the process. */
     public SimulatedDisk disk() {
         return disk;
     }
@@ -206,7 +215,7 @@ public final class SimulatedNode implements NodeOutputs {
     /** Starts the process with whatever is on the disk. */
     public void start() {
         if (isRunning()) {
-            throw new IllegalStateException("node " + nodeId + " runs already");
+            throw new IllegalStateException("node " + nodeId + " is already running");
         }
         incarnation++;
         forgetInputs();
@@ -238,7 +247,7 @@ public final class SimulatedNode implements NodeOutputs {
         scheduleWake();
     }
 
-    /** The machine dies at once; what the disk has stays. */
+    /** Simulates a power failure. What is durable on the disk survives. */
     public void crash() {
         node = null;
         forgetInputs();
@@ -249,15 +258,18 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     /**
-     * The process dies at once, and its machine sends the exit notice. Until the process is started again the machine answers datagrams with
-     * "port unreachable".
+     * Kills the process, after which its machine sends the exit notice. Until the process is started again, the machine
+     * answers datagrams with "port unreachable".
      */
     public void crashProcess() {
         announceExit();
         crashProcessAndWatcher();
     }
 
-    /** As {@link #crashProcess}, but nobody is left to send the exit notice; {@link #sendLastExitNotice} can do so later. */
+    /**
+     * Kills the process like {@link #crashProcess}, and also the exit watcher, so no exit notice is sent.
+     * {@link #sendLastExitNotice} can send it later.
+     */
     public void crashProcessAndWatcher() {
         lastNotice = preparedNotice.isEmpty() ? lastNotice : preparedNotice;
         node = null;
@@ -266,7 +278,7 @@ public final class SimulatedNode implements NodeOutputs {
         cluster.onEnd(this);
     }
 
-    /** As the real watcher, this sends nothing once the next process has the port. */
+    /** Sends the exit notice. Like the real watcher, this sends nothing once the next process has bound the port. */
     private void announceExit() {
         List<PreparedDatagram> notice = preparedNotice;
         if (notice.isEmpty()) {
@@ -283,7 +295,10 @@ public final class SimulatedNode implements NodeOutputs {
         }
     }
 
-    /** The exit notice of the last process that died leaves now, whatever runs on the machine: it is very late, or somebody replays it. */
+    /**
+     * Sends the exit notice of the last dead process now, regardless of what runs on the machine. This models a very
+     * late or replayed notice.
+     */
     public void sendLastExitNotice() {
         sendFromMachine(lastNotice);
     }
@@ -302,7 +317,8 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     /**
-     * The machine's firewall rejects the ring's datagrams with "port unreachable" for so long from now; 0 ends that.
+     * Makes the machine's firewall reject corosync's datagrams with "port unreachable" for the given time from now. A
+     * time of 0 ends that.
      *
      * @param outgoing whether it also rejects what the process sends, which then fails with EPERM
      */
@@ -315,17 +331,17 @@ public final class SimulatedNode implements NodeOutputs {
         rejectsOutputUntilNanos = outgoing ? rejectsInputUntilNanos : 0;
     }
 
-    /** Whether {@link #reject} is in effect. */
+    /** Returns whether {@link #reject} is in effect. */
     public boolean isRejecting() {
         return cluster.nowNanos() < rejectsInputUntilNanos;
     }
 
-    /** Whether the machine answers this datagram with a refusal. */
+    /** Returns whether the machine answers this datagram with "port unreachable". */
     boolean refuses(IpAddress source) {
         return (isRefusing || isRejecting()) && isAddressed && refusals.allows(source, cluster.nowNanos());
     }
 
-    /** A datagram of this node was refused by the machine at that address. */
+    /** Reports to the node that the machine at this address has answered a datagram with "port unreachable". */
     void onRefused(int link, IpAddress destination) {
         input(running -> running.onPeerError(now(), link, destination, destination, "Connection refused"));
     }
@@ -341,41 +357,44 @@ public final class SimulatedNode implements NodeOutputs {
         waiting.clear();
     }
 
-    /** The state directory is lost; effective at the next start. */
+    /** Erases the state directory. This takes effect at the next start. */
     public void loseDisk() {
         disk.lose();
         cluster.observer().onStateLost(this);
     }
 
-    /** Keeps a backup of the state directory, for {@link #restoreDisk}. */
+    /** Takes a backup of the state directory for {@link #restoreDisk}. */
     public void snapshotDisk() {
         disk.snapshot();
     }
 
-    /** The last backup of the state directory is put back, an empty one if there is none; effective at the next start. */
+    /**
+     * Restores the last backup of the state directory, or an empty one if there is none. This takes effect at the next
+     * start.
+     */
     public void restoreDisk() {
         disk.restore();
         cluster.observer().onStateLost(this);
     }
 
-    /** Every node is asked to read its files again, as {@code corosync-cfgtool -R} does. */
+    /** Asks all nodes to reload their configuration, as {@code corosync-cfgtool -R} does. */
     public void reload() {
         input(asked -> asked.reload(now(), 0));
     }
 
-    /** Each input keeps the processor busy for so long; meanwhile datagrams wait in the socket buffer. */
+    /** Makes each input keep the CPU busy for this long. Meanwhile, datagrams wait in the socket buffer. */
     public void slowCpu(long nanosPerInput) {
         inputNanos = nanosPerInput;
     }
 
     /**
-     * The machine's clock goes wrong from now on.
+     * Makes the machine's clock drift from now on.
      *
-     * @param ppm how many µs a second too fast, -500000..500000; negative if too slow
+     * @param ppm how many µs per second the clock gains, -500000..500000; negative if it is slow
      */
     public void driftClock(int ppm) {
         if (Math.abs(ppm) > 500_000) {
-            throw new IllegalArgumentException("a clock drifts by -500000..500000 ppm, not " + ppm);
+            throw new IllegalArgumentException("a clock drift must be -500000..500000 ppm, not " + ppm);
         }
         clock.drift(cluster.nowNanos(), ppm);
         isWakeScheduled = false;
@@ -383,15 +402,15 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     /**
-     * Takes the machine's addresses away, as {@code ip addr del} or the link of the only interface going down does, or gives them
-     * back: without them the kernel refuses whatever the process sends, and nothing reaches it.
+     * Removes or restores the machine's addresses, as {@code ip addr del} or a link failure of the only interface does.
+     * Without them, the kernel rejects whatever the process sends, and nothing reaches it.
      */
     public void setAddressed(boolean addressed) {
         isAddressed = addressed;
         cluster.onFault();
     }
 
-    /** SIGTERM. */
+    /** Shuts the process down cleanly, as SIGTERM does. */
     public void shutDown() {
         input(running -> {
             isStopping = true;
@@ -400,13 +419,16 @@ public final class SimulatedNode implements NodeOutputs {
         });
     }
 
-    /** SIGSTOP: nothing is handled until {@link #resume}, datagrams wait in the socket buffer. */
+    /**
+     * Pauses the process, as SIGSTOP does. Nothing is handled until {@link #resume}, and datagrams wait in the socket
+     * buffer.
+     */
     public void pause() {
         isPaused = true;
         cluster.onFault();
     }
 
-    /** SIGCONT. */
+    /** Resumes the process, as SIGCONT does. */
     public void resume() {
         if (isPaused) {
             resumedNanos = now();
@@ -417,7 +439,10 @@ public final class SimulatedNode implements NodeOutputs {
         drain();
     }
 
-    /** An input of a client or the operator at the current time; ignored when the process does not run or is paused. */
+    /**
+     * Applies an input from a client or the operator at the current time. It is ignored if the process is not running
+     * or is paused.
+     */
     public void input(NodeCall input) {
         Node running = node;
         if (running == null || running.isOver() || isPaused) {
@@ -427,7 +452,7 @@ public final class SimulatedNode implements NodeOutputs {
         scheduleWake();
     }
 
-    /** What an input does with the node. */
+    /** A call on the running node. */
     @FunctionalInterface
     public interface NodeCall {
         void apply(Node running);
@@ -475,7 +500,7 @@ public final class SimulatedNode implements NodeOutputs {
         scheduleDrain();
     }
 
-    /** The node's monotonic clock, in ns. */
+    /** Returns the node's monotonic clock, in ns. */
     public long clockNanos() {
         return clock.local(cluster.nowNanos());
     }
@@ -513,7 +538,7 @@ public final class SimulatedNode implements NodeOutputs {
         if (deadline == Long.MAX_VALUE || (isWakeScheduled && wakeNanos <= deadline)) {
             return;
         }
-        // An earlier wake than needed is harmless; one too late is not. Stale wakes find nothing due.
+        // Waking too early is harmless, but waking too late is not. A stale wake-up finds no timer due.
         isWakeScheduled = true;
         wakeNanos = deadline;
         wakeAtNanos = Math.max(clock.global(deadline), cluster.nowNanos());
@@ -528,7 +553,7 @@ public final class SimulatedNode implements NodeOutputs {
         wake();
     }
 
-    // ---- what the node does to the world
+    // ---- the outputs of the node
 
     @Override
     public void send(int link, int hostId, byte[] buffer, int offset, int length, int segmentSize) {
@@ -558,7 +583,7 @@ public final class SimulatedNode implements NodeOutputs {
         }
     }
 
-    /** The kernel tells so as an input of its own. */
+    /** Reports a send error to the node as a separate input, as the kernel does. */
     private void refuse(int link, int hostId, SendError error, int mtu) {
         int sentBy = incarnation;
         cluster.schedule(cluster.nowNanos(), () -> {
@@ -587,8 +612,9 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     /**
-     * A process whose state cannot be made durable ends here, before anything that depends on it leaves. The rest of the input,
-     * which a real process would not have come to, is neither carried out nor shown.
+     * Stores the state. A process that cannot make its state durable exits here, before it sends anything that depends
+     * on that state. The rest of the input, which a real process would not have reached, is neither carried out nor
+     * shown to observers.
      */
     private void store(StoredState state) {
         if (!isMuted && !disk.write(state)) {
@@ -643,7 +669,7 @@ public final class SimulatedNode implements NodeOutputs {
 
     @Override
     public void reopenLogs() {
-        // a simulated node has no log files
+        // A simulated node has no log files.
     }
 
     @Override
@@ -689,7 +715,7 @@ public final class SimulatedNode implements NodeOutputs {
         return "node " + nodeId;
     }
 
-    /** The packets of the ring, for the observer of the run. */
+    /** Forwards the Totem packets to the observer of the run. */
     private final class Packets implements RingObserver {
         @Override
         public void onSend(byte[] packet, int offset, int length) {

@@ -4,15 +4,18 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import org.quorate.base.IpAddress;
 
-/** Datagrams that arrived and were not read yet, because the process is paused or busy. What does not fit is lost. */
+/**
+ * Holds the datagrams that have arrived but have not been read, because the process is paused or busy. Datagrams that
+ * do not fit are dropped.
+ */
 final class SocketBuffer {
-    /** A socket buffer of 8 MiB holds about this many of full size. */
+    /** The capacity. A socket buffer of 8 MiB holds about this many full-size datagrams. */
     private static final int DATAGRAMS = 5000;
 
     private final ArrayDeque<Datagram> kept = new ArrayDeque<>();
     private final Reader reader;
 
-    /** Who reads. */
+    /** Receives the datagrams when they are read. */
     @FunctionalInterface
     interface Reader {
         void onDatagram(int link, IpAddress source, int port, byte[] buffer, int length);

@@ -1,25 +1,34 @@
 package org.quorate.simulation;
 
 /**
- * No Zeno runs: what happens at one instant ends. An input that makes its own next input due at once keeps virtual time where it is
- * for ever, and a real node's processor busy for ever. Looked at after each event and each input; ends the run at once.
+ * Checks that virtual time advances, which rules out Zeno runs. An input that immediately triggers its own next input
+ * would stop virtual time forever, and would keep a real node's CPU busy forever. This is checked after each event and
+ * each input, and a violation ends the run at once.
  */
 public final class TimeProgress {
-    /** All datagrams on their way may arrive at one instant, and what they ask of a node's timers may be due then. */
+    /**
+     * The allowed events for each datagram. All datagrams in flight may arrive at one instant, and the timers that they
+     * start may be due at the same instant.
+     */
     private static final int EVENTS_PER_DATAGRAM = 4;
 
-    /** A node that is still not through with what it says to itself never will be. */
+    /**
+     * The limit of consecutive inputs after which a node still has messages to itself pending. Such a node will never
+     * finish.
+     */
     private static final int UNFINISHED_INPUTS = 3;
 
     private TimeProgress() {}
 
-    /** The most events at one instant in a cluster of so many nodes. */
+    /** Returns the maximum number of events at one instant in a cluster of this size. */
     public static long bound(int nodes) {
         return (long) EVENTS_PER_DATAGRAM * DatagramBounds.bound(nodes);
     }
 
     /**
-     * @param events that happened at this instant of the run
+     * Checks the number of events at one instant.
+     *
+     * @param events the number of events at the current instant of the run
      * @throws InvariantViolation if there are too many
      */
     public static void check(SimulatedCluster cluster, long events) {
@@ -27,21 +36,23 @@ public final class TimeProgress {
         if (events > bound) {
             throw new InvariantViolation(
                     "TimeProgress",
-                    "virtual time stands still after " + cluster.nowNanos() / 1_000_000 + " ms: " + events
+                    "virtual time has stalled after " + cluster.nowNanos() / 1_000_000 + " ms: " + events
                             + " events at one instant; " + cluster.nodes().size() + " nodes never need more than "
                             + bound);
         }
     }
 
     /**
-     * @param unfinishedInputs of this node in a row
+     * Checks that a node finishes its inputs.
+     *
+     * @param unfinishedInputs the number of consecutive inputs that this node has not finished
      * @throws InvariantViolation if there are too many
      */
     public static void check(SimulatedNode node, int unfinishedInputs) {
         if (unfinishedInputs >= UNFINISHED_INPUTS) {
             throw new InvariantViolation(
                     "TimeProgress",
-                    node + " goes on sending messages to itself without end after " + node.clockNanos() / 1_000_000
+                    node + " is sending messages to itself in an endless loop after " + node.clockNanos() / 1_000_000
                             + " ms");
         }
     }

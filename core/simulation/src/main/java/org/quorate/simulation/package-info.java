@@ -1,4 +1,4 @@
-/** Many nodes over a virtual network in virtual time. */
+/** Runs many nodes over a virtual network in virtual time. */
 @NullMarked
 package org.quorate.simulation;
 

@@ -100,7 +100,7 @@ class CombinedFaultsTest {
         });
     }
 
-    /** {@code -Dsimulation.combinations} sets their number. */
+    /** Returns the seeds. {@code -Dsimulation.combinations} sets their number. */
     static IntStream seeds() {
         return IntStream.range(0, Integer.getInteger("simulation.combinations", 40));
     }

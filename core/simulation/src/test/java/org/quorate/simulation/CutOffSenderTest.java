@@ -45,7 +45,7 @@ class CutOffSenderTest {
                             .isEqualTo(StatusCode.OK));
         }
 
-        /** Returns whether node 1 had room for the message. */
+        /** Returns whether node 1 accepted the message. */
         boolean send(int client, byte[] message) {
             SimulatedNode node = cluster.node(1);
             StatusCode[] status = new StatusCode[1];
@@ -80,7 +80,7 @@ class CutOffSenderTest {
             }
         }
 
-        /** Lets so many more packets of node 1 through, tokens included, and runs until the ring has stalled. */
+        /** Lets this many more packets of node 1 through, including tokens, and runs until the ring has stalled. */
         void cutAfter(int count) {
             packetsUntilCut = count;
             cluster.runFor(50);
@@ -89,7 +89,10 @@ class CutOffSenderTest {
         }
     }
 
-    /** The most messages of a request-response chain that only the sender has, over several moments of the cut. */
+    /**
+     * Returns the largest number of messages of a request-response chain that only the sender has, over several times
+     * of the cut.
+     */
     private static int longestChainAhead(ClusterPlan plan, String group, boolean otherClientSends) {
         return IntStream.range(0, 6)
                 .map(moment -> {

@@ -17,12 +17,15 @@ import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** What proves a crash and what does not (docs/operating/failures.md#crashed), at default timeouts and in virtual time. */
+/**
+ * Tests what counts as proof of a crash and what does not (docs/operating/failures.md#crashed), with default timeouts
+ * and in virtual time.
+ */
 class ExitNoticeTest {
     private static final long MS = 1_000_000;
     private static final ClusterPlan THREE = ClusterPlan.ofNodes(3);
 
-    /** A ring that has formed, and is at another moment of its heartbeats for each seed. */
+    /** A ring that has formed. Each seed leaves it at a different phase of its heartbeats. */
     private static final class Ring {
         final Invariants invariants = new Invariants();
         final OrderHistory history = new OrderHistory();
@@ -63,7 +66,7 @@ class ExitNoticeTest {
             }
         }
 
-        /** Whether every node still has this ring when all timeouts are over. */
+        /** Returns whether every node still has this ring after all timeouts have expired. */
         boolean keeps(RingId ring) {
             cluster.runFor(15_000);
             invariants.throwIfViolated();
@@ -197,7 +200,7 @@ class ExitNoticeTest {
         }
         ring.awaitAll();
         RingId again = ring.view(1).ringId();
-        // a ping with another number makes the peers take the notice's ping for a restart again
+        // A ping with a different number makes the peers treat the notice's ping as a restart again.
         ring.cluster.runFor(2000);
         victim.sendLastExitNotice();
         assertThat(ring.keeps(again)).isTrue();

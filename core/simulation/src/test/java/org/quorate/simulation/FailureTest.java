@@ -17,7 +17,7 @@ import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** What docs/operating/failures.md promises, at default timeouts and in virtual time. */
+/** Tests the guarantees of docs/operating/failures.md, with default timeouts and in virtual time. */
 class FailureTest {
     private static final long MS = 1_000_000;
     private static final int TIMES = 20;
@@ -57,7 +57,7 @@ class FailureTest {
             return cluster.node(id).node().quorumStatus().ringId();
         }
 
-        /** In ms. */
+        /** Waits for the condition, and returns how long that took, in ms. */
         long await(BooleanSupplier condition) {
             long begin = cluster.nowNanos();
             assertThat(cluster.runUntilEach(5, condition, 60_000)).isTrue();
@@ -65,7 +65,7 @@ class FailureTest {
             return (cluster.nowNanos() - begin) / MS;
         }
 
-        /** In ms. */
+        /** Waits until the other nodes have quorum without this one, and returns how long that took, in ms. */
         long awaitQuorumWithout(int id) {
             return await(() -> cluster.nodes().stream()
                     .filter(node -> node.nodeId() != id)
@@ -74,7 +74,7 @@ class FailureTest {
                             && view.members().size() == cluster.nodes().size() - 1));
         }
 
-        /** Each node that runs sends a message every 10 ms. */
+        /** Makes each running node send a message every 10 ms. */
         void talk(long millis) {
             for (long left = millis; left > 0; left -= 10) {
                 cluster.nodes().stream()
@@ -84,7 +84,7 @@ class FailureTest {
             }
         }
 
-        /** Node 1 sends all it can; bytes a second at node 2. */
+        /** Makes node 1 send as fast as it can, and returns the bytes per second that node 2 delivers. */
         double flood(int size, long millis) {
             long before = deliveredBytes;
             for (long left = millis; left > 0; left--) {
@@ -118,7 +118,7 @@ class FailureTest {
         }
     }
 
-    /** With so many seeds, each at another moment of the heartbeats. */
+    /** Runs the test with several seeds, each at a different phase of the heartbeats. */
     private static void repeat(ClusterPlan plan, Consumer<Ring> story) {
         for (int seed = 0; seed < TIMES; seed++) {
             Ring ring = new Ring(plan, seed);
@@ -127,7 +127,7 @@ class FailureTest {
         }
     }
 
-    // ---- gone and silent
+    // ---- crashed and unresponsive nodes
 
     @ParameterizedTest
     @CsvSource({"1, 1, 0", "1, 3, 0", "2, 2, 0", "1, 2, 300", "2, 3, 300"})
@@ -274,7 +274,7 @@ class FailureTest {
         assertThat(ring.linkLosses()).isEqualTo(linkLosses);
     }
 
-    // ---- forming
+    // ---- ring formation
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 16})
@@ -282,7 +282,10 @@ class FailureTest {
         assertThat(new Ring(ClusterPlan.ofNodes(nodes), 1).formedMillis).isLessThan(1000);
     }
 
-    /** A node that comes while the first two agree makes one of them refuse the commit token, now and then. */
+    /**
+     * A node that arrives while the first two are reaching consensus occasionally makes one of them reject the commit
+     * token.
+     */
     @Test
     void noFormationWaitsForACommitTokenThatNobodyTakes() {
         for (int seed = 0; seed < 300; seed++) {

@@ -2,7 +2,7 @@ package org.quorate.simulation;
 
 import java.util.stream.LongStream;
 
-/** New seeds each time; {@code -Dquorate.seed=N} gives just that one. */
+/** Provides new seeds for each test run. {@code -Dquorate.seed=N} selects just that seed. */
 final class FreshSeeds {
     private FreshSeeds() {}
 

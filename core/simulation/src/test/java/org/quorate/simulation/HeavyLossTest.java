@@ -13,7 +13,10 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.WatchedRing.Verdict;
 
-/** What docs/operating/failures.md#links says of paths that lose most of their packets, for safety and for availability. */
+/**
+ * Tests what docs/operating/failures.md#links says about paths that lose most of their packets, for both safety and
+ * availability.
+ */
 class HeavyLossTest {
     private static final int SEEDS = 60;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** Large clusters form one ring from cold, with every default, and stay one. */
+/** Large clusters with default settings form one ring from a cold start, and keep it. */
 class LargeClusterTest {
     private static final long FORMATION_MILLIS = 120_000;
     private static final long STAY_MILLIS = 300_000;
@@ -41,7 +41,7 @@ class LargeClusterTest {
         assertThat(formed).as("one ring: %s", Liveness.stragglers(cluster)).isTrue();
         long formedAfter = cluster.nowNanos() / 1_000_000;
         long datagrams = cluster.datagramsSent();
-        // a join of each node to all others for each node that it hears of would be a storm
+        // It would be a storm if each node sent a join to all others for every node that it learns of.
         assertThat(datagrams).isLessThan(60L * size * size);
         String ring = cluster.node(1).node().quorumStatus().ringId().toString();
 

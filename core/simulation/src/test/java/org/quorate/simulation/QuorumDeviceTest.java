@@ -12,7 +12,10 @@ import org.quorate.engine.QuorumView;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.votequorum.QuorumDevice;
 
-/** Two nodes and a quorum device, the smallest cluster that outlives a node; the tests stand for the device's daemon. */
+/**
+ * Tests two nodes with a QDevice, the smallest cluster that survives the loss of a node. The tests play the role of
+ * corosync-qdevice.
+ */
 class QuorumDeviceTest {
     private static final String NAME = "Qdevice";
     private static final int SYNC_TIMEOUT_MILLIS = 30_000;
@@ -24,7 +27,7 @@ class QuorumDeviceTest {
 
     private boolean isPolling = true;
 
-    /** A request of the device's daemon, as an input of the node. */
+    /** Sends a request of corosync-qdevice as an input of the node. */
     private void ask(SimulatedNode node, Request request) {
         node.input(running -> running.clientRequest(
                 node.clockNanos(),
@@ -79,7 +82,7 @@ class QuorumDeviceTest {
                 .asLong();
     }
 
-    /** Its synchronisation waits for the device, alone in its ring; meanwhile there is nothing to do. */
+    /** The survivor is alone in its ring, and its synchronisation waits for the device. It must stay idle meanwhile. */
     @Test
     void theSurvivorRestsUntilTheDeviceAnswers() {
         formWithDevice();

@@ -18,16 +18,22 @@ import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** One-way faults and {@code silence_timeout} (docs/operating/failures.md). In every test the invariants check that no two sides report quorum at once. */
+/**
+ * Tests one-way faults and {@code silence_timeout} (docs/operating/failures.md). In every test, the invariants check
+ * that there is no split brain.
+ */
 class QuorumLeaseTest {
     private static final long MS = 1_000_000;
     private static final int TIMES = 6;
     private static final String LEASE = "silence_timeout: 1200";
 
-    /** The documented bound for that value: 7 % and 0.8 s more. */
+    /** The documented failover bound for that timeout, which is the timeout plus 7 % plus 0.8 s. */
     private static final long FAILOVER_MS = 2100;
 
-    /** Less than {@code token} and {@code consensus} take, whenever the last token came. */
+    /**
+     * A time that is shorter than the {@code token} and {@code consensus} timeouts take, regardless of when the last
+     * token arrived.
+     */
     private static final long TIMEOUTS_MS = 5500;
 
     /** A ring of all nodes. */
@@ -101,7 +107,7 @@ class QuorumLeaseTest {
         }
     }
 
-    /** Leaves a cluster of two links with link 0, and then replaces that by link 1 in a single reload. */
+    /** Reduces a cluster of two links to link 0, and then replaces that with link 1 in a single reload. */
     private static void replaceTheOnlyLink(ClusterPlan plan, Ring ring) {
         ring.reload(plan.corosyncConf().replace("ring1_addr", "# ring1_addr"));
         ring.run(3000);
@@ -288,7 +294,9 @@ class QuorumLeaseTest {
         });
     }
 
-    /** Node 3 holds a lease of the earlier process of node 2 alone, and the new process knows nothing of it. */
+    /**
+     * Node 3 holds a lease that only the earlier process of node 2 granted, and the new process knows nothing about it.
+     */
     @Test
     void aRestartedNodeHonorsTheLeasesOfItsEarlierProcess() {
         repeat(ClusterPlan.ofNodes(3).totem("silence_timeout: 5000"), ring -> {

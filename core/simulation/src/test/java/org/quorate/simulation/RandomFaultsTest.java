@@ -16,7 +16,7 @@ import org.quorate.simulation.scenario.ScenarioSyntaxException;
 class RandomFaultsTest {
     private static final int FRESH_SEEDS = 80;
 
-    /** New seeds each time, printed; {@code -Dquorate.seed=N} runs just that one. */
+    /** Uses new seeds each time, and prints them. {@code -Dquorate.seed=N} runs just that seed. */
     @Test
     void promisesHoldUnderRandomFaultsAndTheRingIsWholeAgain() throws InterruptedException {
         long[] seeds = FreshSeeds.of(FRESH_SEEDS).toArray();
@@ -34,7 +34,7 @@ class RandomFaultsTest {
         }
     }
 
-    /** Under {@code ./check --soak DURATION}. */
+    /** Runs under {@code ./check --soak DURATION}. */
     @Test
     @Tag("soak")
     void promisesHoldForAsLongAsAskedFor() throws InterruptedException {
@@ -48,7 +48,10 @@ class RandomFaultsTest {
         assertThat(result.failures()).isEmpty();
     }
 
-    /** {@code ./check --seeds COUNT}, also with ten minutes of faults each and on several threads. */
+    /**
+     * Runs under {@code ./check --seeds COUNT}, optionally with ten minutes of faults for each seed and on several
+     * threads.
+     */
     @Test
     @EnabledIfSystemProperty(named = "quorate.seeds", matches = "[0-9]+")
     void asManySeedsAsAskedFor() throws InterruptedException {
@@ -86,7 +89,9 @@ class RandomFaultsTest {
         }
     }
 
-    /** Node 1 still reports a ring of its own from before, because it waits for its dead device. Node 2 rightly goes on alone. */
+    /**
+     * Node 1 still reports its earlier ring, because it waits for its dead device. Node 2 correctly continues alone.
+     */
     @Test
     void theWinnerIsNotBlamedForANodeThatWaitsForItsDevice() throws InterruptedException {
         assertThat(SeedSearch.ofSeeds(47_627_414_949_683L, 1, Length.DEVICE, 1).failures())

@@ -16,12 +16,12 @@ import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
-/** Cluster file systems under random faults; a failing seed is made smaller and printed. */
+/** Tests the cluster file systems under random faults. The scenario of a failing seed is minimized and printed. */
 class RandomFilesTest {
     private static final int FRESH_SEEDS = 40;
     private static final int UPGRADE_SEEDS = 4;
 
-    /** New seeds each time, printed; {@code -Dquorate.seed=N} runs just that one. */
+    /** Uses new seeds each time, and prints them. {@code -Dquorate.seed=N} runs just that seed. */
     @Test
     void promisesHoldUnderRandomFaults() throws InterruptedException {
         long[] seeds = FreshSeeds.of(FRESH_SEEDS).toArray();
@@ -32,7 +32,10 @@ class RandomFilesTest {
         assertThat(result.failures()).isEmpty();
     }
 
-    /** Node 3 applies a change of its quorate group of one after three further views have arrived, which wait for the same verdict. */
+    /**
+     * Node 3 applies a change of its quorate group of one after three further views have arrived, which wait for the
+     * same quorum decision.
+     */
     @Test
     void aProcessThatIsManyViewsBehindIsJudgedByItsOwnView() throws InterruptedException {
         assertThat(SeedSearch.ofSeeds(5566, 1, Length.FILES, 1).failures()).isEmpty();
@@ -58,8 +61,8 @@ class RandomFilesTest {
     }
 
     /**
-     * Large datagrams are lost, then the ring falls apart: each half delivers what it has of the old ring, with other gaps than the other half,
-     * while all file systems still take all for members.
+     * Large datagrams are lost, and then the ring is partitioned. Each partition delivers what it has of the old ring,
+     * with different gaps, while all file systems still regard all nodes as members.
      */
     @Test
     void whatAHalfHasLeftOfTheOldRingBreaksNoPromise() throws ScenarioSyntaxException {
@@ -104,7 +107,7 @@ class RandomFilesTest {
         }
     }
 
-    /** Under {@code ./check --soak DURATION}. */
+    /** Runs under {@code ./check --soak DURATION}. */
     @Test
     @Tag("soak")
     void promisesHoldForAsLongAsAskedFor() throws InterruptedException {

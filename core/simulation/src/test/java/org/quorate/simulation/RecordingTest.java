@@ -18,7 +18,7 @@ import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
 import org.quorate.simulation.scenario.RandomFaults;
 
-/** Recorded nodes under random faults are run again from their recordings, and do the same. */
+/** Nodes that were recorded under random faults behave identically when their recordings are replayed. */
 final class RecordingTest {
     private static final int DISTURBANCES = 12;
     private static final int FRESH_SEEDS = 12;
@@ -34,7 +34,7 @@ final class RecordingTest {
         return out.toByteArray();
     }
 
-    /** Wants every line, which the recorded nodes did not: that must change nothing. */
+    /** Enables every log line, which the recorded nodes did not. That must not change the replay. */
     private static final class Listener implements ReplayWatcher {
         private long inputs;
         private long lines;
@@ -76,7 +76,7 @@ final class RecordingTest {
         assertThat(inputs).isGreaterThan(1000);
     }
 
-    /** Being recorded is nothing a node notices. */
+    /** Recording must not affect a node's behaviour. */
     @Test
     void recordingDoesNotChangeARun() {
         long seed = System.nanoTime();

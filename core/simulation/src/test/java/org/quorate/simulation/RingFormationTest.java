@@ -40,7 +40,10 @@ class RingFormationTest {
         assertThat(isQuorateRingOf(cluster, all)).isTrue();
     }
 
-    /** Its own votes suffice, which the original logs at the start; but it lets nobody in to ask before it is synchronised. */
+    /**
+     * The node's own votes are enough for quorum. corosync logs that at startup, but accepts no client before it is
+     * synchronised.
+     */
     @Test
     void nobodyIsQuorateBeforeThereIsARing() {
         List<NodeEvent.QuorumChanged> told = new ArrayList<>();
@@ -97,7 +100,10 @@ class RingFormationTest {
                 .isTrue();
     }
 
-    /** The link stays up at node 3, so only a ping can tell it that the numbers of node 2's messages begin again. */
+    /**
+     * The link stays up at node 3, so only a ping can tell it that the sequence numbers of node 2's messages have
+     * restarted.
+     */
     @Test
     void aQuicklyRestartedNodeIsHeardByAPeerThatMissedItsFirstPings() {
         String script = """

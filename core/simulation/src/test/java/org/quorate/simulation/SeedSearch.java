@@ -15,7 +15,8 @@ import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.Shrinker;
 
 /**
- * Runs seed after seed, on several threads if asked for: runs share nothing. A failing one is made smaller and printed as a script.
+ * Runs one seed after another, optionally on several threads, because runs share nothing. A failing scenario is
+ * minimized and printed as a script.
  */
 final class SeedSearch {
     private static final int FAULTS = 12;
@@ -33,15 +34,15 @@ final class SeedSearch {
     private final AtomicLong runs = new AtomicLong();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
-    /** How long a run is. */
+    /** The kind and length of a run. */
     enum Length {
         /** Twelve faults, about a minute with the repair. */
         SHORT,
         /** Ten minutes of faults. */
         LONG,
-        /** Twelve faults of a cluster with file systems, and of these. */
+        /** Twelve faults of a cluster and of its file systems. */
         FILES,
-        /** With a quorum device, and faults of it and its servers. */
+        /** A cluster with a QDevice, including faults of the QDevice and of its qnetd servers. */
         DEVICE
     }
 
@@ -114,7 +115,7 @@ final class SeedSearch {
             try {
                 runSeed(first + index);
             } catch (RuntimeException | Error broken) {
-                failures.add("seed " + (first + index) + ": the simulator broke: " + broken);
+                failures.add("seed " + (first + index) + ": the simulator crashed: " + broken);
             }
         }
     }

@@ -12,7 +12,7 @@ class TimeProgressTest {
 
         assertThatThrownBy(() -> cluster.runFor(10))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("virtual time stands still after 7 ms");
+                .hasMessageContaining("virtual time has stalled after 7 ms");
     }
 
     private static void again(SimulatedCluster cluster) {

@@ -14,7 +14,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
-/** The token waits a moment for the file system, and that costs no guarantee (docs/operating/speed.md). */
+/** The token waits briefly for the file system, and that weakens no guarantee (docs/operating/speed.md). */
 class TokenDelayTest {
     private static final byte[] CHANGE = {0, 0};
     private static final byte[] ACK = {0x02, 0x51};
@@ -31,7 +31,7 @@ class TokenDelayTest {
         /** Nodes whose file system acknowledges nothing, and is not waited for by the writer. */
         private final Set<Integer> stopped = new HashSet<>();
 
-        /** Whether the writer takes the delivery of its change for a commit, as in a mixed group. */
+        /** Whether the writer treats the delivery of its change as a commit, as in a mixed group. */
         private boolean isMixed;
 
         private int packetsUntilCut = -1;

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RandomSource;
 
-/** Ordered delivery while the network is far worse than real ones are. */
+/** Tests ordered delivery on a network that is far worse than real ones. */
 class TrafficTest {
     private static final int[] SIZES = {16, 64, 300, 1400, 8_000, 70_000, 300_000};
 

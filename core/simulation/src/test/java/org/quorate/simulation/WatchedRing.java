@@ -12,7 +12,10 @@ import org.quorate.engine.NodeEvent;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 import org.quorate.simulation.invariant.Liveness;
 
-/** A simulated ring of all nodes whose links are no longer young, with what its nodes report of quorum. */
+/**
+ * A simulated ring of all nodes whose links are past their initial longer timeouts. It records the quorum reports of
+ * its nodes.
+ */
 final class WatchedRing implements Observer {
     private static final long MS = 1_000_000;
 
@@ -68,7 +71,10 @@ final class WatchedRing implements Observer {
         node.input(running -> running.setCmap(node.clockNanos(), key, value));
     }
 
-    /** Runs until all timeouts are over, and returns how long the victim kept quorum after others had one without it. */
+    /**
+     * Runs until all timeouts have expired, and returns how long the victim kept quorum after the others had quorum
+     * without it.
+     */
     long overlapMs(int victim) {
         cluster.runFor(30_000);
         return firstMillis(verdict -> verdict.nodeId() == victim && !verdict.isQuorate())
@@ -76,7 +82,7 @@ final class WatchedRing implements Observer {
                         verdict -> verdict.isQuorate() && !verdict.members().contains(victim));
     }
 
-    /** As {@link #overlapMs}, but 0 if the victim is not evicted. */
+    /** Returns the same as {@link #overlapMs}, or 0 if the victim is not evicted. */
     long overlapIfEvictedMs(int victim) {
         cluster.runFor(30_000);
         boolean isEvicted = verdicts.stream()

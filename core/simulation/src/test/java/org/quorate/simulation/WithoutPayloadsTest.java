@@ -27,19 +27,22 @@ import org.quorate.engine.recording.ReplayWatcher;
 import org.quorate.engine.recording.WithoutPayloads;
 import org.quorate.simulation.scenario.RandomFaults;
 
-/** Recordings without payloads: nothing of what clients sent is in them, and they replay to identical outputs. */
+/** A recording without payloads contains nothing that clients have sent, and it replays to identical outputs. */
 final class WithoutPayloadsTest {
     private static final long PLENTY = 1L << 30;
     private static final int FRESH_SEEDS = 5;
 
-    /** Clients send nothing but this byte, or it and noise that cannot be compressed; nothing else has it four times in a row. */
+    /**
+     * The marker byte. Clients send only this byte, or this byte mixed with incompressible noise. No other data
+     * contains it four times in a row.
+     */
     private static final byte SAID = (byte) 0xE7;
 
     private static final int TELLING = 4;
     private static final int[] SIZES = {16, 16, 100, 100, 300, 300, 1400, 1400, 8_000, 70_000};
     private static final int LONGER_THAN_ONE_PIECE = 1_200_000;
 
-    /** What a recording must have had in it for the run to prove anything. */
+    /** The places in which a recording must have contained payloads for the run to prove anything. */
     private enum Way {
         SENT,
         IN_ONE_DATAGRAM,
@@ -60,7 +63,7 @@ final class WithoutPayloadsTest {
                 ? EnumSet.range(Way.SENT, Way.OF_AN_OLD_RING)
                 : EnumSet.of(Way.SENT, Way.COMPRESSED, Way.COMPRESSED_IN_A_FRAGMENT);
         Set<Way> ways = EnumSet.noneOf(Way.class);
-        // Each run is checked. Not each has a message under way when its ring breaks.
+        // Every run is checked, but not every run has a message in flight when its ring breaks.
         for (long seed = 14; seed < 22 && !ways.containsAll(wanted); seed++) {
             System.out.println("busy ring with compression " + compression + ", seed " + seed);
             ways.addAll(check(busyRing(compression, seed), "compression " + compression + ", seed " + seed));
@@ -75,7 +78,7 @@ final class WithoutPayloadsTest {
         Set<Way> _ = check(cluster, "seed " + seed);
     }
 
-    /** Two partitions, a crash, loss, duplicates and reordering, with messages of all sizes meanwhile. */
+    /** Runs two partitions, a crash, loss, duplicates and reordering, while messages of all sizes are sent. */
     private static SimulatedCluster busyRing(String compression, long seed) {
         ClusterPlan plan = ClusterPlan.ofNodes(3).links(2).totem("token: 1000").recording(PLENTY);
         if (!compression.equals("none")) {
@@ -142,7 +145,7 @@ final class WithoutPayloadsTest {
         }
     }
 
-    // ---- what is checked
+    // ---- checks
 
     private static Set<Way> check(SimulatedCluster cluster, String run) throws IOException, DamagedRecordingException {
         Set<Way> ways = EnumSet.noneOf(Way.class);
@@ -170,7 +173,7 @@ final class WithoutPayloadsTest {
         return ways;
     }
 
-    /** Through a file. */
+    /** Removes the payloads from a recording, writes it to a file and reads it back. */
     private static Recording copy(Recording recording, String run) throws IOException, DamagedRecordingException {
         WithoutPayloads.Result result = WithoutPayloads.of(recording, ClientReplay.Factory.NONE);
         if (!(result instanceof WithoutPayloads.Result.Copy copy)) {

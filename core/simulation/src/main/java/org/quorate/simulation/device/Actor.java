@@ -10,7 +10,10 @@ import java.util.function.LongSupplier;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.simulation.SimulatedCluster;
 
-/** One life of a process with timers. What is posted to it happens in order, when it is not held. */
+/**
+ * The event loop and the timers of one simulated process, from its start to its exit. Posted inputs run in order,
+ * except while the process is paused or blocked.
+ */
 final class Actor {
     private static final long LOOK_AGAIN_NANOS = 50_000_000;
     private static final long LATENCY_NANOS = 20_000;
@@ -40,7 +43,11 @@ final class Actor {
         return connections;
     }
 
-    /** @param isNoticed whether its machine lives on, and closes its connections */
+    /**
+     * Ends the process.
+     *
+     * @param isNoticed whether its machine survives and closes its connections
+     */
     void end(boolean isNoticed) {
         if (isAlive && isNoticed) {
             List.copyOf(connections).forEach(StreamEnd::close);
@@ -72,7 +79,7 @@ final class Actor {
             return;
         }
         timers.setNow(clock.getAsLong());
-        // after a pause either may come first
+        // After a pause, either a timer or an input may run first.
         if ((inbox.isEmpty() || cluster.random().nextInt(2) == 0) && timers.expireNext()) {
             wakeIn(0);
         } else if (!inbox.isEmpty()) {

@@ -29,7 +29,10 @@ import org.quorate.services.votequorum.VotequorumListener;
 import org.quorate.services.votequorum.VotequorumService;
 import org.quorate.simulation.SimulatedNode;
 
-/** One life of a {@link Device} beside a simulated node. It stands still while the node does, as its calls would. */
+/**
+ * One simulated corosync-qdevice process, which runs a {@link Device} next to a simulated node. It stalls while the
+ * node is paused, as its IPC calls would.
+ */
 final class DeviceProcess implements DeviceHost, VotequorumListener {
     private static final String NAME = "Qdevice";
     private static final long RETRY_NANOS = 100_000_000;
@@ -38,7 +41,7 @@ final class DeviceProcess implements DeviceHost, VotequorumListener {
     final Actor actor;
     final Device device;
 
-    /** As which it is in the devices' group. */
+    /** The number of the cpg client with which it joins the group of the QDevices. */
     final long client;
 
     private final QuorumDevices all;
@@ -46,7 +49,7 @@ final class DeviceProcess implements DeviceHost, VotequorumListener {
     private final boolean hasTwoServers;
     private @Nullable Timer heuristics;
 
-    /** Of the ring that the device was last told of, which is the one that it polls for. */
+    /** The members of the ring that the device was last notified of, which is the ring that it polls for. */
     private List<Integer> ringMembers = List.of();
 
     DeviceProcess(QuorumDevices all, SimulatedNode node, long client) throws UnusableSetting {
@@ -85,7 +88,7 @@ final class DeviceProcess implements DeviceHost, VotequorumListener {
                         })));
     }
 
-    /** The node finds that the process has gone. Its registration stays. */
+    /** Lets the node notice that the process has exited. The device stays registered. */
     void disconnect() {
         ask(votes -> votes.trackStop(this));
         node.input(running -> running.cpgDisconnect(node.clockNanos(), client));

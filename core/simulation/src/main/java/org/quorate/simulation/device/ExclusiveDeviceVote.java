@@ -14,9 +14,10 @@ import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.invariant.Invariants;
 
 /**
- * The lease of the device's vote (docs/operating/qdevice.md): two partitions without a common node never hold the vote at once, whether it makes them quorate
- * or not. A node holds it from a poll that casts it until the node withdraws it or installs another ring. A stopped node holds nothing, and the
- * options that give up a single quorum are not checked.
+ * Checks the lease on the QDevice's vote (docs/operating/qdevice.md): two partitions without a common node never hold
+ * the vote at the same time, whether or not it makes them quorate. A node holds the vote from a poll that casts it
+ * until the node withdraws it or installs another ring. A stopped node holds nothing. Configurations that do not
+ * guarantee a single quorum are not checked.
  */
 final class ExclusiveDeviceVote {
     private record Holder(SimulatedNode node, int incarnation, RingId ring, List<Integer> members) {
@@ -38,7 +39,7 @@ final class ExclusiveDeviceVote {
     private final Map<Integer, Holder> holders = new TreeMap<>();
     private @Nullable InvariantViolation first;
 
-    /** A node has accepted a poll that casts the vote for this ring. */
+    /** Records that a node has accepted a poll that casts the vote for this ring. */
     void onCast(SimulatedNode node, RingId ring, List<Integer> members) {
         Holder mine = new Holder(node, node.incarnation(), ring, members);
         holders.put(node.nodeId(), mine);
@@ -53,7 +54,10 @@ final class ExclusiveDeviceVote {
         }
     }
 
-    /** Throws the first violation, if there was one. Nothing is thrown into a node. */
+    /**
+     * Throws the first violation, if there was one. Violations are deferred to this method so that no exception is
+     * thrown into a node.
+     */
     void check() {
         if (first != null) {
             throw first;

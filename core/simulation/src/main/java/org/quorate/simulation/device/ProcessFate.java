@@ -1,12 +1,12 @@
 package org.quorate.simulation.device;
 
-/** What can happen to the process of a device or a server. */
+/** What can happen to a corosync-qdevice or qnetd process. */
 public enum ProcessFate {
-    /** SIGKILL: its connections are closed. */
+    /** The process gets SIGKILL, and its connections are closed. */
     KILLED,
-    /** It is gone, and the other ends of its connections are not told, as when a machine loses power. */
+    /** The process disappears without closing its connections, as when a machine loses power. */
     LOST,
-    /** With nothing of its former state. */
+    /** The process starts, without any of its previous state. */
     STARTED,
     PAUSED,
     RESUMED;

@@ -24,7 +24,10 @@ import org.quorate.simulation.Observer;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
-/** The devices of a simulated cluster and their servers. A device starts and ends with its node, as under systemd. */
+/**
+ * The corosync-qdevice processes of a simulated cluster and their qnetd servers. A QDevice starts and stops with its
+ * node, as it does under systemd.
+ */
 public final class QuorumDevices implements Observer {
     final SimulatedCluster cluster;
     final BiConsumer<Integer, String> notes;
@@ -36,8 +39,10 @@ public final class QuorumDevices implements Observer {
     private long lastClient;
 
     /**
-     * @param notes is told what the device of a node logs
-     * @throws IllegalArgumentException if a device would refuse its configuration
+     * Creates the devices.
+     *
+     * @param notes receives the log lines of each node's device
+     * @throws IllegalArgumentException if a device would reject its configuration
      */
     public QuorumDevices(SimulatedCluster cluster, BiConsumer<Integer, String> notes) {
         this.cluster = cluster;
@@ -50,7 +55,7 @@ public final class QuorumDevices implements Observer {
         return "net".equals(cluster.nodes().getFirst().cmap().getString("quorum.device.model"));
     }
 
-    /** Whether these are events of a device's client. */
+    /** Returns whether this cpg client belongs to a QDevice. */
     public static boolean isClientOfDevice(long client) {
         return client < 0;
     }
@@ -82,7 +87,7 @@ public final class QuorumDevices implements Observer {
             DeviceProcess process = newProcess(node);
             DeviceProcess former = processes.put(node.nodeId(), process);
             if (former != null) {
-                // a node that was paused has not noticed
+                // A node that was paused has not noticed that the previous process exited.
                 process.actor.post(former::disconnect);
             }
             process.actor.post(process::register);
@@ -90,9 +95,9 @@ public final class QuorumDevices implements Observer {
     }
 
     /**
-     * Looks whether two partitions have held the vote at once so far.
+     * Checks that no two partitions have held the vote at the same time so far.
      *
-     * @throws org.quorate.simulation.InvariantViolation if so
+     * @throws org.quorate.simulation.InvariantViolation if they have
      */
     public void check() {
         exclusiveVote.check();
@@ -100,7 +105,11 @@ public final class QuorumDevices implements Observer {
 
     // ---- faults
 
-    /** @param number 1 or 2 */
+    /**
+     * Returns a qnetd server.
+     *
+     * @param number 1 or 2
+     */
     public SimulatedServer server(int number) {
         return servers.get(number - 1);
     }
@@ -115,7 +124,7 @@ public final class QuorumDevices implements Observer {
         }
     }
 
-    /** What a node's heuristics come to from now on; no command is run. */
+    /** Sets the result of a node's heuristics from now on. No command is run. */
     public void setHeuristics(int nodeId, boolean pass) {
         heuristics.put(nodeId, pass ? Heuristics.PASS : Heuristics.FAIL);
     }
@@ -133,7 +142,7 @@ public final class QuorumDevices implements Observer {
         }
     }
 
-    /** Nodes whose device runs and casts no vote. */
+    /** Returns the nodes whose device is running but casts no vote. */
     public List<Integer> withoutVote() {
         return cluster.nodes().stream()
                 .map(SimulatedNode::nodeId)
@@ -145,7 +154,10 @@ public final class QuorumDevices implements Observer {
                 .toList();
     }
 
-    /** In which each node of a whole ring has its vote: old connections have to be given up first. */
+    /**
+     * Returns the time within which every node of a complete ring must have the vote, in ms. Old connections have to
+     * time out first.
+     */
     public long recoveryMillis() {
         return 30_000 + 5 * KeyValues.of(cluster.nodes().getFirst().cmap()).number(QuorumKeys.DEVICE_TIMEOUT_MS);
     }

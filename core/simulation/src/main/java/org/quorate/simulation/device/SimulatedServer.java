@@ -9,7 +9,10 @@ import org.quorate.qdevice.server.ServerSettings;
 import org.quorate.qdevice.wire.TlsMode;
 import org.quorate.simulation.SimulatedCluster;
 
-/** A machine with a {@link Server}, and its paths to the nodes. Faults of the ring's network do not touch them. */
+/**
+ * A machine that runs a qnetd {@link Server}, with its network paths to the nodes. Faults of the cluster network do not
+ * affect these paths.
+ */
 public final class SimulatedServer {
     private static final int USUAL_LATENCY_NANOS = 300_000;
 
@@ -34,18 +37,18 @@ public final class SimulatedServer {
         fate.applyTo(actor, this::start);
     }
 
-    /** These nodes do not reach it from now on; all others do. */
+    /** Makes the server unreachable for these nodes from now on, and reachable for all others. */
     public void cutOff(Collection<Integer> nodeIds) {
         cutOff.clear();
         cutOff.addAll(nodeIds);
     }
 
-    /** Each message takes up to so much longer. */
+    /** Delays each message by up to this much extra time. */
     public void slowBy(long nanos) {
         slownessNanos = nanos;
     }
 
-    /** Its clock jumps forward, so that it gives up clients too early. */
+    /** Makes the server's clock jump forward, so that it times out clients too early. */
     public void jumpBy(long nanos) {
         clockAheadNanos += nanos;
         actor.wakeIn(0);

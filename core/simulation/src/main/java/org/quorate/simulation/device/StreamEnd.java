@@ -8,7 +8,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.qdevice.Connection;
 
-/** An end of a simulated TCP connection. Nothing is lost or overtaken: on a cut path it waits. TLS changes nothing here. */
+/**
+ * One end of a simulated TCP connection. No message is lost or reordered; on a cut path, messages wait. TLS has no
+ * effect here.
+ */
 final class StreamEnd implements Connection {
     private static final long RETRANSMIT_NANOS = 400_000_000;
 
@@ -85,7 +88,7 @@ final class StreamEnd implements Connection {
 
     private void deliver() {
         if (!server.isReachedBy(nodeId)) {
-            // a connection that never came about is not tried for ever
+            // A connection that was closed before it was established is not retried forever.
             if (other != null || !isClosed) {
                 server.cluster.schedule(server.cluster.nowNanos() + RETRANSMIT_NANOS, this::deliver);
             }

@@ -1,4 +1,4 @@
-/** Quorum devices and their servers in virtual time. */
+/** Simulates QDevices and their qnetd servers in virtual time. */
 @NullMarked
 package org.quorate.simulation.device;
 

@@ -9,13 +9,14 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
- * What was acknowledged is kept (docs/operating/guarantees.md): at rest the tree has come about by every change that a caller was told to be done, and
- * files that one worker alone changes have the content that it gave them last. The only exception is that of {@link SingleHistory}.
+ * Checks that acknowledged writes are never lost (docs/operating/guarantees.md). When the cluster is idle, the tree
+ * descends from every change that was acknowledged to a caller, and each file that only one worker changes has the
+ * content that this worker wrote last. The only exception is that of {@link SingleHistory}.
  */
 final class AcknowledgedWrites {
     private AcknowledgedWrites() {}
 
-    /** What was found at rest; null if nothing. */
+    /** Checks the idle cluster. Returns the violation, or null if there is none. */
     static @Nullable InvariantViolation violation(FileSystems all) {
         FileSystemProcess any = all.machines().getFirst().process();
         if (any == null) {
@@ -42,8 +43,8 @@ final class AcknowledgedWrites {
                 return new InvariantViolation(
                         "AcknowledgedWrites",
                         file.path() + " is "
-                                + (entry == null ? "not there" : "there with " + entry.size() + " bytes")
-                                + ", and its last change, "
+                                + (entry == null ? "missing" : "present with " + entry.size() + " bytes")
+                                + ", but its last change, "
                                 + (file.acknowledgements().isEmpty()
                                         ? "none"
                                         : file.acknowledgements().getLast())

@@ -3,10 +3,10 @@ package org.quorate.simulation.files;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
- * A caller was told that a change is done.
+ * Records that a change was acknowledged to its caller.
  *
- * @param point the tree with the change
- * @param askedNanos when the caller asked for the change
+ * @param point the state of the tree that includes the change
+ * @param askedNanos when the caller requested the change
  */
 public record Acknowledgement(Point point, int nodeId, String what, long askedNanos, long atNanos) {
 

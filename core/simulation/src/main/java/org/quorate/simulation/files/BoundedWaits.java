@@ -5,8 +5,9 @@ import org.quorate.clusterfs.replication.Settings;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Nobody waits forever for a cluster that does not answer (docs/operating/cluster-filesystem.md, "What to expect"): a caller is answered within
- * {@link Settings#answerWithin} and two ticks, while the process he asked runs.
+ * Checks that no caller waits forever for an unresponsive cluster (docs/operating/cluster-filesystem.md, "What to
+ * expect"). As long as the called process runs, a caller gets an answer within {@link Settings#answerWithin} plus two
+ * ticks.
  */
 final class BoundedWaits {
     private static final long SECOND = 1_000_000_000L;
@@ -15,11 +16,11 @@ final class BoundedWaits {
     private BoundedWaits() {}
 
     /**
-     * What was found; null if nothing.
+     * Returns the violation, or null if there is none.
      *
-     * @param caller what he asked for, and where
-     * @param waitedNanos until now
-     * @param isPaused whether the process he asked is paused: then he waits, as with every process
+     * @param caller a description of the request and its node
+     * @param waitedNanos how long the caller has waited so far
+     * @param isPaused whether the called process is paused; the caller then has to wait, as with any paused process
      */
     static @Nullable InvariantViolation violation(
             String caller, long waitedNanos, Settings settings, boolean isPaused) {

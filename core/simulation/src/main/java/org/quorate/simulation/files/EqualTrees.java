@@ -8,16 +8,18 @@ import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * The tree is the same on every node (spec 60 §4): members of one group in one ring that are quorate, in step and have handled what
- * they were given have equal indexes when their trees have one version; at rest all trees are equal, their data too.
+ * Checks that the tree is the same on every node (spec 60 §4). Members of one group in one ring that are quorate, in
+ * sync and have processed all their input have equal indexes if their trees have the same version. When the cluster is
+ * idle, all trees are equal, including the file contents.
  *
- * <p>Members that go different ways may each deliver what the other lacks before they hear of it; so only those count that are in the
- * ring their engine is in. What members find that verify their trees counts, too.
+ * <p>Members that are being partitioned may each deliver something that the other lacks before they notice the
+ * partition. Only members that are in the same ring as their engine are therefore compared. A mismatch that the members
+ * find when they verify their own trees is a violation too.
  */
 final class EqualTrees {
     private EqualTrees() {}
 
-    /** What was found; null if nothing. */
+    /** Returns the violation, or null if there is none. */
     static @Nullable InvariantViolation violation(FileSystems all) {
         List<FileSystemProcess> comparable = new ArrayList<>();
         for (SimulatedFileSystem machine : all.machines()) {
@@ -41,10 +43,14 @@ final class EqualTrees {
         return null;
     }
 
-    /** Members compare their trees themselves, at one place in the order of messages. */
+    /**
+     * Returns the violation for a mismatch that the members found themselves, by comparing their trees at one point in
+     * the message order.
+     */
     static InvariantViolation checksumMismatch(int nodeId, String line) {
         return new InvariantViolation(
-                "EqualTrees", "node " + nodeId + " verified its tree, and another's was different: " + line);
+                "EqualTrees",
+                "node " + nodeId + " verified its tree and found that another node's tree differs: " + line);
     }
 
     private static @Nullable InvariantViolation difference(FileSystems all, FileSystemProcess a, FileSystemProcess b) {
@@ -72,7 +78,7 @@ final class EqualTrees {
                                 .toList());
     }
 
-    /** After all has been repaired and everybody is in step. */
+    /** Checks the trees after all faults have been repaired and all members are in sync. */
     static @Nullable InvariantViolation violationAtRest(FileSystems all) {
         FileSystemProcess first = null;
         for (SimulatedFileSystem machine : all.machines()) {
@@ -86,7 +92,7 @@ final class EqualTrees {
                         ? unequal(first, process)
                         : new InvariantViolation(
                                 "EqualTrees",
-                                "at rest node " + first.nodeId() + " has version "
+                                "in the idle cluster, node " + first.nodeId() + " has version "
                                         + first.tree().root().version() + " of the tree, node " + process.nodeId()
                                         + " version " + process.tree().root().version());
             }

@@ -38,12 +38,13 @@ import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * One process of the cluster file system, from its start to its end. As the daemon it keeps a connection for quorum and one for each
- * group, on which things come in order and a little later than they happen; what it asks of the engine waits while the engine does not
- * listen. Each connection has a thread of its own in the daemon, so any of them may fall far behind the others.
+ * One simulated pmxcfs process, from its start to its exit. Like the daemon, it keeps one connection for quorum and one
+ * for each group. Events arrive on each connection in order, slightly after they happen, and requests wait while the
+ * engine does not accept them. In the daemon each connection has its own thread, so any of them may fall far behind the
+ * others.
  */
 public final class FileSystemProcess {
-    /** Cpg clients of file systems have these numbers, those of other traffic smaller ones. */
+    /** The lowest cpg client number of a file system. The clients of other traffic have smaller numbers. */
     static final long FIRST_CLIENT = 1000;
 
     private static final long MILLI = 1_000_000L;
@@ -53,7 +54,10 @@ public final class FileSystemProcess {
     private static final long RETRY_NANOS = 5 * MILLI;
     private static final long LEAVE_NANOS = 2 * SECOND;
     private static final long VOTES_EVERY_NANOS = 10 * SECOND;
-    /** For {@link MajorityWrites} only, which must not ask the rule that it checks when a majority is needed. */
+    /**
+     * The votequorum flags under which quorum is not a plain majority. Only {@link MajorityWrites} uses them, because
+     * it must not rely on the rule that it checks to decide when a majority is needed.
+     */
     private static final int MORE_THAN_ARITHMETIC = VotequorumInfo.TWO_NODE
             | VotequorumInfo.LAST_MAN_STANDING
             | VotequorumInfo.AUTO_TIE_BREAKER
@@ -73,20 +77,23 @@ public final class FileSystemProcess {
 
     private boolean isPaused;
     private boolean isOver;
-    /** Incarnation of the engine it is connected to; 0 if to none. */
+    /** The incarnation of the engine that this process is connected to, or 0 if it is not connected. */
     private int engine;
 
     private boolean heardQuorate;
     private RingId heardRing = RingId.NONE;
     private boolean isArithmetic;
 
-    /** What the engine has decided last, whether this process has heard of it or not. */
+    /** The engine's latest quorum decision, whether or not this process has been notified of it. */
     private boolean isEngineQuorate;
 
     private RingId engineRing = RingId.NONE;
     private long quorateDeliveryNanos = -1;
 
-    /** The last views that this process was given. It may still be working on one of the earlier ones, while it waits for a verdict. */
+    /**
+     * The most recent views that this process was given. It may still be working on an earlier one while it waits for a
+     * quorum decision.
+     */
     private final ArrayDeque<View> views = new ArrayDeque<>();
 
     private int unread;
@@ -112,7 +119,7 @@ public final class FileSystemProcess {
         writing.connectedBy(Group.DCDB, new Link(Group.DCDB));
     }
 
-    // ---- what can be seen of it
+    // ---- queries
 
     public int nodeId() {
         return node.nodeId();
@@ -145,38 +152,41 @@ public final class FileSystemProcess {
         return isPaused;
     }
 
-    /** Whether it believes that it may write. */
+    /** Returns whether the process believes that it may write. */
     public boolean isQuorate() {
         return writing.isQuorate();
     }
 
-    /** What it is doing in the group of the tree; null before it found an engine. */
+    /** Returns its mode in the group that replicates the tree, or null before it has connected to an engine. */
     public @Nullable Mode mode() {
         return writing.mode(Group.DCDB);
     }
 
-    /** Whether it has to be started anew before it takes part again. */
+    /** Returns whether the process must be restarted before it can take part again. */
     boolean hasStoppedForGood() {
         Mode now = mode();
         return now != null && now.isFinal();
     }
 
-    /** Who is in the group of the tree, as it knows. */
+    /** Returns the members of the group that replicates the tree, as this process knows them. */
     public List<ProcessId> members() {
         return writing.members(Group.DCDB);
     }
 
-    /** Whether it has handled all that its engine gave it. */
+    /** Returns whether the process has handled everything that its engine has delivered. */
     public boolean isUpToDate() {
         return unread == 0 && !isPaused;
     }
 
-    /** Whether it takes file systems with a majority of the votes to write, as it was told last. */
+    /**
+     * Returns whether a write needs running file systems with a majority of the votes, according to the latest quorum
+     * information.
+     */
     public boolean needsMajority() {
         return isArithmetic && machine.all().needMajority();
     }
 
-    // ---- its life
+    // ---- lifecycle
 
     void start() {
         lookForEngine();
@@ -199,7 +209,10 @@ public final class FileSystemProcess {
         }
     }
 
-    /** Has the process do something in so many ns, when it is not paused then. */
+    /**
+     * Runs an action in this process after a delay in ns. If the process is paused then, the action runs when it is
+     * resumed.
+     */
     private void later(long nanos, Runnable action) {
         machine.all().schedule(nanos, () -> {
             if (isPaused) {
@@ -221,14 +234,14 @@ public final class FileSystemProcess {
         return (50 + random.nextInt(random.nextInt(20) == 0 ? 30_000 : 500)) * 1_000L;
     }
 
-    /** A connection: what comes on it is handled in order. */
+    /** A connection to the engine. Its events are handled in order. */
     private final class Lane {
         private long lastNanos;
 
-        /** The messages at the end of the lane, if they have not been read yet. */
+        /** The messages at the end of this connection's queue, if they have not been read yet. */
         private @Nullable List<Delivered> batch;
 
-        /** A message is usually read together with those that are still waiting. */
+        /** Queues a message. It is usually read in one batch with those that are still waiting. */
         void addMessage(Delivered message, Consumer<List<Delivered>> reader) {
             if (batch == null || batch.isEmpty() || random.nextInt(4) == 0) {
                 List<Delivered> next = new ArrayList<>();
@@ -246,7 +259,10 @@ public final class FileSystemProcess {
             add(action, 0);
         }
 
-        /** The thread of the connection may stall before an event that is ordered with one on another connection. */
+        /**
+         * Queues an event whose order relative to another connection matters. The thread of this connection may stall
+         * before it.
+         */
         void addStalling(Runnable action) {
             add(action, random.nextInt(3) == 0 ? random.nextInt(LONGEST_STALL_MILLIS) * MILLI : 0);
         }
@@ -302,7 +318,10 @@ public final class FileSystemProcess {
         }
     }
 
-    /** Nothing is delivered between a ring's notification in the groups and its first verdict, so both are sent here. */
+    /**
+     * Notifies the process of a new ring and of its quorum decision. Both are sent here, because nothing is delivered
+     * between a ring's notification in the groups and its first decision.
+     */
     void quorumDecided(RingId ring, boolean quorate) {
         if (engine != node.incarnation()) {
             return;
@@ -363,7 +382,7 @@ public final class FileSystemProcess {
                 votes.flags(), votes.quorum(), votes.highestExpected(), votes.totalVotes(), votes.qdeviceVotes());
     }
 
-    /** The cluster as the map of its configuration has it. */
+    /** Returns the cluster as the engine's cmap describes it. */
     private ClusterInformation information() {
         List<ClusterInformation.Node> nodes = new ArrayList<>();
         SortedMap<String, CmapValue> map = node.node().cmap().withPrefix("nodelist.node.");
@@ -393,7 +412,7 @@ public final class FileSystemProcess {
         }
     }
 
-    /** One stay in a group. */
+    /** One membership in a group, from join to leave. */
     private static final class Membership {
         private final Group group;
         private final long client;
@@ -454,7 +473,7 @@ public final class FileSystemProcess {
         }
     }
 
-    /** What the engine answers; null while it does not listen. */
+    /** Calls the engine and returns its answer, or null while the engine is not accepting requests. */
     private @Nullable StatusCode ask(EngineCall call) {
         StatusCode[] answer = new StatusCode[1];
         if (hasEngine()) {
@@ -530,7 +549,7 @@ public final class FileSystemProcess {
         }
     }
 
-    /** It has left, or does not wait for it any longer. */
+    /** Ends a membership, because the leave was confirmed or has timed out. */
     private void over(Membership membership) {
         if (clients.remove(membership.client) != null) {
             disconnect(membership.client, engine);
@@ -544,7 +563,7 @@ public final class FileSystemProcess {
         }
     }
 
-    /** The engine notices that a connection was closed when it runs again. */
+    /** Closes a connection. A paused engine notices that only when it is resumed. */
     private void disconnect(long client, int incarnation) {
         if (!node.isRunning() || node.incarnation() != incarnation) {
             return;
@@ -586,7 +605,7 @@ public final class FileSystemProcess {
         membership.lane.addStalling(() -> {
             if (current.get(membership.group) == membership) {
                 views.addFirst(view);
-                // Any number of views may arrive while the process waits for a verdict in an earlier one.
+                // Any number of views may arrive while the process waits for a quorum decision in an earlier one.
                 while (views.size() > KEPT_VIEWS && !views.getLast().members.equals(Set.copyOf(members()))) {
                     views.removeLast();
                 }
@@ -608,16 +627,18 @@ public final class FileSystemProcess {
 
     // ---- changes
 
-    /** Who had something changed. */
+    /** Receives the result of a change. */
     @FunctionalInterface
     interface Caller {
         /**
-         * @param isApplied whether the group decided, not this process by itself
+         * Reports the result.
+         *
+         * @param isApplied whether the group decided on the change, as opposed to this process by itself
          */
         void answer(Result result, boolean isApplied);
     }
 
-    /** Has the tree changed, as a caller of the mount does. */
+    /** Requests a change of the tree, as a system call on the mount does. */
     void change(Operation operation, Caller caller) {
         call(answer -> writing.change(operation, answer), caller);
     }
@@ -628,14 +649,14 @@ public final class FileSystemProcess {
 
     private void call(Consumer<Consumer<Result>> request, Caller caller) {
         later(latency(), () -> {
-            // the group answers later: what is answered at once was not sent
+            // The group always answers later, so a request that is answered at once was not sent.
             boolean[] isSent = new boolean[1];
             request.accept(result -> caller.answer(result, isSent[0]));
             isSent[0] = true;
         });
     }
 
-    /** Quorum as the engine has it now, for who looks from outside. */
+    /** Returns the engine's current quorum status for outside observers, or null if there is no engine. */
     public @Nullable QuorumView engineQuorum() {
         return hasEngine() ? node.node().quorumStatus() : null;
     }

@@ -29,18 +29,18 @@ import org.quorate.simulation.files.TreeLineage.Point;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * The cluster file systems of a run, one a machine, with some workers each, and their promises. An observer of the nodes, shown what is
- * of the clients it made.
+ * The cluster file systems of a run, one on each machine, with their workers and invariants. It observes the nodes, and
+ * receives the events of its own cpg clients.
  */
 public final class FileSystems implements Observer {
-    /** What happens in the file systems, for who wants to know. */
+    /** Receives the log output of the file systems. */
     @FunctionalInterface
     public interface Listener {
-        /** A line of a process's log. */
+        /** Receives one line of a process's log. */
         void onLine(int nodeId, Level level, String text);
     }
 
-    /** What is much work to check is checked each so many times it is asked for. */
+    /** The expensive invariants are checked only once in this many calls of {@link #check}. */
     private static final int EQUAL_EVERY = 8;
 
     private static final int STORED_EVERY = 50;
@@ -56,7 +56,7 @@ public final class FileSystems implements Observer {
     private final SingleHistory history = new SingleHistory(this);
     private final WholeAppends appends = new WholeAppends();
 
-    /** The ring that each node's engine has entered last, whether its services have synchronized or not. */
+    /** The ring that each node's engine has installed last, whether or not its services have synchronized. */
     private final Map<Integer, RingId> rings = new HashMap<>();
 
     private final List<LockHolding> locks = new ArrayList<>();
@@ -71,10 +71,11 @@ public final class FileSystems implements Observer {
     private @Nullable InvariantViolation violation;
 
     /**
-     * None of them runs before its machine starts.
+     * Creates the file systems. None of them runs before its machine starts.
      *
-     * @param workersEach on each machine
-     * @param needMajority whether writes need running file systems with a majority of the votes, and not only a quorate ring
+     * @param workersEach the number of workers on each machine
+     * @param needMajority whether writes need running file systems with a majority of the votes, and not only a quorate
+     *     ring
      */
     public FileSystems(SimulatedCluster cluster, int workersEach, boolean needMajority, Listener listener) {
         this.cluster = cluster;
@@ -99,22 +100,22 @@ public final class FileSystems implements Observer {
         }
     }
 
-    /** Whether these are events of a file system's client. */
+    /** Returns whether this cpg client belongs to a file system. */
     public static boolean isClientOfFiles(long client) {
         return client >= FileSystemProcess.FIRST_CLIENT;
     }
 
-    /** The workers begin. */
+    /** Starts the workers. */
     public void begin() {
         workers.forEach(worker -> worker.next(true));
     }
 
-    /** The workers end what they do, and do nothing more. */
+    /** Lets the workers finish their current operations, and then stops them. */
     public void endWork() {
         isWorking = false;
     }
 
-    // ---- what there is
+    // ---- queries
 
     public List<SimulatedFileSystem> machines() {
         return Collections.unmodifiableList(machines);
@@ -131,12 +132,12 @@ public final class FileSystems implements Observer {
         return cluster;
     }
 
-    /** All that workers were told to be done, in the order they were told. */
+    /** Returns all changes that were acknowledged to workers, in the order of their acknowledgement. */
     public List<Acknowledgement> acknowledgements() {
         return Collections.unmodifiableList(acknowledgements);
     }
 
-    /** All that was tried. */
+    /** Returns the number of changes that were attempted. */
     public long tried() {
         return tried;
     }
@@ -145,12 +146,12 @@ public final class FileSystems implements Observer {
         return Collections.unmodifiableList(locks);
     }
 
-    /** What each worker knows of his files. */
+    /** Returns the state that each worker expects of its files. */
     public List<KnownFile> knownFiles() {
         return workers.stream().flatMap(worker -> worker.files().stream()).toList();
     }
 
-    /** Whether writes need running file systems with a majority of the votes, and not only a quorate ring. */
+    /** Returns whether writes need running file systems with a majority of the votes, and not only a quorate ring. */
     boolean needMajority() {
         return needMajority;
     }
@@ -163,7 +164,7 @@ public final class FileSystems implements Observer {
         return appends;
     }
 
-    /** Whether the nodes of these processes have a majority of all configured votes. */
+    /** Returns whether the nodes of these processes have a majority of all configured votes. */
     public boolean isMajority(List<ProcessId> members) {
         return isMajorityOf(members.stream().map(ProcessId::nodeId).toList());
     }
@@ -188,7 +189,10 @@ public final class FileSystems implements Observer {
         return nextClient++;
     }
 
-    /** Whether the file system of {@code nodeId} has ever logged that its callers timed out while waiting for {@code awaited}. */
+    /**
+     * Returns whether the file system of {@code nodeId} has ever logged that its callers timed out while waiting for
+     * {@code awaited}.
+     */
     public boolean hasNamedAsAwaited(int nodeId, int awaited) {
         return namedAsAwaited.getOrDefault(nodeId, Set.of()).contains(awaited);
     }
@@ -215,8 +219,9 @@ public final class FileSystems implements Observer {
     }
 
     /**
-     * Whether the engines of two processes are in one ring, and their services agree of it. Until they do, what was delivered last may be what
-     * each had left of the ring before, and the processes still take all for members that were in that one.
+     * Returns whether the engines of two processes are in the same ring, and their services have synchronized in it.
+     * Until then, the latest deliveries may be each node's remainder of the previous ring, and the processes still
+     * regard all members of that ring as members.
      */
     public boolean areInOneRing(FileSystemProcess one, FileSystemProcess other) {
         QuorumView ofOne = one.engineQuorum();
@@ -228,7 +233,7 @@ public final class FileSystems implements Observer {
                 && ofOne.ringId().equals(rings.get(other.nodeId()));
     }
 
-    // ---- what workers say
+    // ---- reports from the workers
 
     boolean isWorking() {
         return isWorking;
@@ -246,7 +251,7 @@ public final class FileSystems implements Observer {
                 who.toString(), waited, Settings.DEFAULT, who.process().isPaused()));
     }
 
-    /** Who waits for a process that was paused has waited for it to run on. */
+    /** Restarts the wait times of the callers of a resumed process, because the pause does not count. */
     void resumes(FileSystemProcess process) {
         waiting.stream().filter(each -> each.process() == process).forEach(FileWorker.Waiting::beginAnew);
     }
@@ -264,7 +269,7 @@ public final class FileSystems implements Observer {
         note(history.applied(process, point));
     }
 
-    /** A machine has taken over a leader's tree. */
+    /** Records that a machine has replaced its tree with that of a leader. */
     void replaced(int nodeId, Point own, Point taken) {
         note(history.replaced(nodeId, own, taken));
     }
@@ -362,7 +367,9 @@ public final class FileSystems implements Observer {
         note(StoredTree.cannotBeLoaded(machine, reason));
     }
 
-    /** All disks are right again, all processes run, and those that had to stop for good are started anew, as an operator does. */
+    /**
+     * Repairs all disks, resumes all processes, and restarts those that have stopped permanently, as an operator would.
+     */
     public void repair() {
         for (SimulatedFileSystem machine : machines) {
             machine.store().setFailing(false);
@@ -375,7 +382,7 @@ public final class FileSystems implements Observer {
         }
     }
 
-    // ---- promises
+    // ---- invariants
 
     private void note(@Nullable InvariantViolation found) {
         if (violation == null) {
@@ -384,9 +391,9 @@ public final class FileSystems implements Observer {
     }
 
     /**
-     * Looks whether every promise was kept so far.
+     * Checks that all invariants have held so far.
      *
-     * @throws InvariantViolation the first one that was not
+     * @throws InvariantViolation for the first violation
      */
     public void check() {
         waiting.forEach(each -> note(BoundedWaits.violation(
@@ -410,15 +417,15 @@ public final class FileSystems implements Observer {
         }
     }
 
-    /** Which file systems have not come together after everything was repaired, empty if all have. */
+    /** Describes the file systems that have not converged after the repair. The list is empty if all have. */
     public List<String> stragglers() {
         return FilesRecovery.stragglers(this);
     }
 
     /**
-     * Everything was repaired, and nobody works any more.
+     * Checks the invariants that hold once everything is repaired and the workers have stopped.
      *
-     * @throws InvariantViolation the first promise that was not kept
+     * @throws InvariantViolation for the first violation
      */
     public void checkAtRest() {
         check();

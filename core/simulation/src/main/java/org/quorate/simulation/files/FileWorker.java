@@ -16,14 +16,18 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 
 /**
- * Somebody who works on one machine's files: makes, writes, renames and deletes files of his own, replaces registers and takes locks that
- * all want, and does now and then what has harmed file systems of this kind. One thing at a time; what he was told he remembers.
+ * A simulated client of one machine's file system. It creates, writes, renames and deletes its own files, replaces
+ * shared registers, and competes for locks. Occasionally it tries operations that have damaged file systems of this
+ * kind. It runs one operation at a time, and remembers what was acknowledged.
  */
 final class FileWorker {
     private static final long MILLI = 1_000_000L;
     private static final int REGISTERS = 3;
     private static final int LOCKS = 2;
-    /** A lock that nobody can be sure to have, or to be rid of, is not asked for any more after so long. */
+    /**
+     * How long the names of the locks stay in use. They change periodically, so that a lock whose state is uncertain is
+     * not requested forever.
+     */
     private static final long LOCK_GENERATION_NANOS = 5_000 * MILLI;
 
     private static final int SMALL = 200;
@@ -47,12 +51,12 @@ final class FileWorker {
         this.random = random;
     }
 
-    /** All files he ever made. */
+    /** Returns all files that this worker has ever created. */
     List<KnownFile> files() {
         return Collections.unmodifiableList(everyFile);
     }
 
-    /** Goes on with the next thing, some time from now. */
+    /** Schedules the next operation after a random delay. */
     void next(boolean wentWell) {
         int most = wentWell ? 300 : 600;
         all.schedule((1 + random.nextInt(most)) * MILLI, () -> {
@@ -127,7 +131,7 @@ final class FileWorker {
 
     // ---- one change
 
-    /** What came of a change: told done, told refused, or nothing certain. */
+    /** The outcome of a change: acknowledged, refused, or uncertain. */
     private record Outcome(
             @Nullable Acknowledgement acknowledgement,
             @Nullable Errno refused) {
@@ -135,7 +139,10 @@ final class FileWorker {
             return acknowledgement != null;
         }
 
-        /** EBUSY and others come after a change was sent, too. */
+        /**
+         * Returns whether the change may have been applied despite the error. EBUSY and other errors can also occur
+         * after a change was sent.
+         */
         boolean isUncertain() {
             return acknowledgement == null && refused != Errno.EACCES;
         }
@@ -157,7 +164,7 @@ final class FileWorker {
         request.accept(process, waiting::answer);
     }
 
-    /** A change that is under way. */
+    /** A change that has not been answered yet. */
     final class Waiting {
         private final FileSystemProcess process;
         private final String what;
@@ -189,7 +196,7 @@ final class FileWorker {
             then.accept(new Outcome(acknowledgement, result.errno()));
         }
 
-        /** The process has ended, and nobody knows. */
+        /** Gives up on the change because the process has exited. Its outcome is unknown. */
         void abandon() {
             isAnswered = true;
             then.accept(new Outcome(null, Errno.EBUSY));
@@ -213,7 +220,7 @@ final class FileWorker {
         }
     }
 
-    // ---- what he does
+    // ---- operations
 
     private byte[] content() {
         byte[] text = (name + "/" + ++sequence + " ").getBytes(US_ASCII);
@@ -300,7 +307,7 @@ final class FileWorker {
         });
     }
 
-    /** By a rename, so that the whole content changes in one step. */
+    /** Replaces a register by a rename, so that its whole content changes atomically. */
     private void replaceRegister() {
         TreePath register = TreePath.of("registers/" + random.nextInt(REGISTERS));
         TreePath temporary = TreePath.of("registers/new-" + name + "-" + ++sequence);
@@ -329,7 +336,8 @@ final class FileWorker {
         perform(new Operation.MakeDirectory(path), "mkdir " + lock, taken -> {
             Acknowledgement acknowledgement = taken.acknowledgement();
             if (taken.refused() == Errno.EEXIST) {
-                // what somebody does who believes that its holder is dead; it may be taken away after 120 s only
+                // A client does this when it believes that the holder is dead. The lock may be taken away only after
+                // 120 s.
                 perform(new Operation.SetMtime(path, 0), "unlock " + lock, refused -> next(true));
                 return;
             }
@@ -345,7 +353,10 @@ final class FileWorker {
         });
     }
 
-    /** What the original breaks on, and what must not be possible (docs/operating/differences.md 15; spec 60 §2.4, §2.6). */
+    /**
+     * Tries an operation that breaks pmxcfs, or that must be refused (docs/operating/differences.md 15; spec 60 §2.4,
+     * §2.6).
+     */
     private void harm(int how) {
         KnownFile file = anyFile();
         TreePath path = TreePath.of(file.path());
@@ -366,7 +377,7 @@ final class FileWorker {
         }
     }
 
-    /** Of a directory that is not empty over one that is: refused, and both stay. */
+    /** Renames a non-empty directory over an empty one. This must be refused, and both must remain. */
     private void renameOverEmptyDirectory() {
         String empty = "files/" + name + "-d" + ++sequence;
         perform(new Operation.MakeDirectory(TreePath.of(empty)), "mkdir " + empty, made -> {

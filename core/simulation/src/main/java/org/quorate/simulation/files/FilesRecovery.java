@@ -7,21 +7,24 @@ import org.quorate.clusterfs.replication.Mode;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Once everything is repaired, all file systems are in one group, in step, and may write (spec 60 §4.7), within {@link #boundMillis}
- * after the ring of all has formed.
+ * Checks that the file systems recover. Once all faults are repaired, they are all in one group, in sync and writable
+ * (spec 60 §4.7), within {@link #boundMillis} after the ring of all nodes has formed.
  */
 public final class FilesRecovery {
-    /** Rejoining waits 6 s, a join and an exchange take their time, and a wrong tree takes one more round of both. */
+    /**
+     * The time limit. Rejoining waits 6 s, a join and a state exchange take time, and a wrong tree needs one more round
+     * of both.
+     */
     private static final long BOUND_MILLIS = 40_000;
 
     private FilesRecovery() {}
 
-    /** How long it may take. */
+    /** Returns the time limit for the recovery, in ms. */
     public static long boundMillis() {
         return BOUND_MILLIS;
     }
 
-    /** The machines whose file systems are not there yet, each with what it does; empty if all are. */
+    /** Describes the state of each machine whose file system has not recovered yet. The list is empty if all have. */
     public static List<String> stragglers(FileSystems all) {
         List<String> stragglers = new ArrayList<>();
         for (SimulatedFileSystem machine : all.machines()) {
@@ -32,20 +35,21 @@ public final class FilesRecovery {
             } else if (process.mode() != Mode.SYNCED) {
                 stragglers.add(name + " is in mode " + process.mode());
             } else if (process.members().size() != all.machines().size() || !process.isQuorate()) {
-                stragglers.add(name + " is with " + process.members() + (process.isQuorate() ? "" : " without quorum"));
+                stragglers.add(name + " is in a group with " + process.members()
+                        + (process.isQuorate() ? "" : " without quorum"));
             }
         }
         return stragglers;
     }
 
-    /** What was found when the bound has passed; null if nothing. */
+    /** Checks the file systems after the time limit has passed. Returns the violation, or null if there is none. */
     public static @Nullable InvariantViolation violation(FileSystems all) {
         List<String> stragglers = stragglers(all);
         return stragglers.isEmpty()
                 ? null
                 : new InvariantViolation(
                         "FilesRecovery",
-                        "the file systems have not come together " + BOUND_MILLIS + " ms after all was repaired: "
+                        "the file systems have not converged " + BOUND_MILLIS + " ms after the repair: "
                                 + String.join("; ", stragglers));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the only one who changes a file knows of it. */
+/** The expected state of a file, as tracked by the only worker that changes it. */
 public final class KnownFile {
     private final String path;
     private final List<Acknowledgement> acknowledgements = new ArrayList<>();
@@ -16,13 +16,13 @@ public final class KnownFile {
         this.path = path;
     }
 
-    /** A change is done; after it the file has this content, or is gone. */
+    /** Records an acknowledged change, after which the file has this content, or is deleted if the content is null. */
     void becomes(byte @Nullable [] newContent, Acknowledgement acknowledgement) {
         content = newContent;
         acknowledgements.add(acknowledgement);
     }
 
-    /** A change may have been made, or not. */
+    /** Records a change whose outcome is unknown. */
     void mayHaveChanged() {
         isDoubtful = true;
     }
@@ -31,17 +31,17 @@ public final class KnownFile {
         return path;
     }
 
-    /** Null if it is gone. Not to be changed. */
+    /** Returns the expected content, or null if the file is deleted. The caller must not modify it. */
     public byte @Nullable [] content() {
         return content;
     }
 
-    /** Whether it is not known what became of a change. */
+    /** Returns whether the outcome of a change is unknown. */
     public boolean isDoubtful() {
         return isDoubtful;
     }
 
-    /** Of all changes of it. */
+    /** Returns the acknowledgements of all changes to the file. */
     public List<Acknowledgement> acknowledgements() {
         return Collections.unmodifiableList(acknowledgements);
     }

@@ -12,7 +12,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.TreeLineage.Point;
 
-/** The cluster file system of one machine: its data base, and the process while one runs. */
+/** The cluster file system of one machine: its database, and its process while one is running. */
 public final class SimulatedFileSystem {
     private static final int FIRST_PID = 700;
     private static final int CLOCKS_SINCE = 1_700_000_000;
@@ -28,7 +28,7 @@ public final class SimulatedFileSystem {
     private final int clockAhead;
     private @Nullable FileSystemProcess process;
 
-    /** The hashes of all that this machine has ever had in its commit log. */
+    /** The hashes of all changes that this machine has ever had in its commit log. */
     private final Set<Long> logged = new HashSet<>();
 
     private boolean hasCommitLog = true;
@@ -42,7 +42,7 @@ public final class SimulatedFileSystem {
         this.store = new SimulatedStore(lineage, new SimulatedStore.Listener() {
             @Override
             public void applied(Point point) {
-                // Without a process it is the empty tree of the first start.
+                // If there is no process, this is the empty tree of the first start.
                 if (process != null) {
                     all.applied(process, point);
                 }
@@ -64,12 +64,12 @@ public final class SimulatedFileSystem {
         return store;
     }
 
-    /** The process; null if none runs. */
+    /** Returns the process, or null if none is running. */
     public @Nullable FileSystemProcess process() {
         return process;
     }
 
-    /** Notes what is pending in the commit log of the process. */
+    /** Records the changes that are pending in the commit log of the process. */
     void noteLog(@Nullable CommitLog log) {
         if (log == null) {
             return;
@@ -94,7 +94,7 @@ public final class SimulatedFileSystem {
         return random;
     }
 
-    /** By this machine's wall clock, in seconds. */
+    /** Returns this machine's wall clock, in seconds. */
     int wallClock() {
         return CLOCKS_SINCE + clockAhead + (int) (all.nowNanos() / NANOS);
     }
@@ -103,7 +103,7 @@ public final class SimulatedFileSystem {
         return node.clockNanos() / NANOS;
     }
 
-    /** The machine has power again: the process starts by itself, before or after the cluster engine. */
+    /** Powers the machine on. The process starts by itself, before or after the cluster engine. */
     void boot() {
         bootPids = 0;
         int boot = ++boots;
@@ -114,13 +114,16 @@ public final class SimulatedFileSystem {
         });
     }
 
-    /** The machine loses power. */
+    /** Simulates a power failure. */
     void powerLost() {
         boots++;
         kill();
     }
 
-    /** Starts the process, with what is in the data base; nothing if one runs, or the machine has no power. */
+    /**
+     * Starts the process from the contents of the database. Does nothing if a process is running or the machine is
+     * powered off.
+     */
     public void start() {
         if (process != null || all.isWithoutPower(node)) {
             return;
@@ -147,7 +150,7 @@ public final class SimulatedFileSystem {
         start();
     }
 
-    /** SIGSTOP; nothing if none runs. */
+    /** Pauses the process, as SIGSTOP does. Does nothing if none is running. */
     public void pause() {
         FileSystemProcess paused = process;
         if (paused != null) {
@@ -155,7 +158,7 @@ public final class SimulatedFileSystem {
         }
     }
 
-    /** SIGCONT; nothing if none runs. */
+    /** Resumes the process, as SIGCONT does. Does nothing if none is running. */
     public void resume() {
         FileSystemProcess resumed = process;
         if (resumed != null && resumed.isPaused()) {
@@ -164,7 +167,7 @@ public final class SimulatedFileSystem {
         }
     }
 
-    /** SIGKILL; nothing if none runs. */
+    /** Kills the process, as SIGKILL does. Does nothing if none is running. */
     public void kill() {
         FileSystemProcess killed = process;
         if (killed != null) {

@@ -18,8 +18,8 @@ import org.quorate.clusterfs.tree.TreeStore;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
- * The data base of one machine: rows that outlive the process and the machine's power. A change is in it as a whole or, when the disk
- * fails, not at all.
+ * The database of one machine. Its rows survive the process and a power failure. A change is stored completely or, if
+ * the disk fails, not at all.
  */
 public final class SimulatedStore implements TreeStore {
     private static final FileName VERSION_ROW = FileName.of("__version__");
@@ -32,7 +32,7 @@ public final class SimulatedStore implements TreeStore {
     private boolean isFailing;
     private boolean isLogFailing;
 
-    /** Hears of each new state of the stored tree, before the process can show it. */
+    /** Is notified of each new state of the stored tree, before the process can make it visible. */
     interface Listener {
         void applied(Point point);
 
@@ -49,13 +49,16 @@ public final class SimulatedStore implements TreeStore {
         return logFile;
     }
 
-    /** Whether every commit from now on fails. On a full disk the commit log may still have room in its last block. */
+    /**
+     * Sets whether every commit fails from now on. On a full disk, the commit log may still have space in its last
+     * block.
+     */
     public void setFailing(boolean failing) {
         isLogFailing = failing && state.version() % 2 == 0;
         isFailing = failing;
     }
 
-    /** What a process that starts now reads; a new tree the first time. */
+    /** Loads the tree for a starting process, or creates a new one the first time. */
     Tree open(LogSink log, Stamp stamp) throws DamagedTreeException, StoreException {
         if (!rows.isEmpty()) {
             return Tree.load(List.copyOf(rows.values()), this, log, stamp);
@@ -67,7 +70,7 @@ public final class SimulatedStore implements TreeStore {
     }
 
     /**
-     * The stored tree, read apart from the running process.
+     * Reads the stored tree independently of the running process.
      *
      * @throws DamagedTreeException if it cannot be loaded
      */
@@ -79,17 +82,17 @@ public final class SimulatedStore implements TreeStore {
         }
     }
 
-    /** Whether nothing was ever stored. */
+    /** Returns whether nothing has ever been stored. */
     public boolean isEmpty() {
         return rows.isEmpty();
     }
 
-    /** How what is stored came about. */
+    /** Returns the position of the stored tree in the lineage. */
     public Point state() {
         return state;
     }
 
-    /** The others are shown this tree. */
+    /** Records that this tree's index is sent to the other members. */
     void announce(byte[] index) {
         state = lineage.announced(index, state);
     }
@@ -115,13 +118,13 @@ public final class SimulatedStore implements TreeStore {
         }
     }
 
-    /** The tree of the leader of an exchange has taken the place of the own one. */
+    /** Returns the state of the stored tree after a state exchange has replaced it with the leader's. */
     private Point taken() {
         try {
             Point known = lineage.find(read().index());
             return known == null ? lineage.origin(0) : known;
         } catch (DamagedTreeException damaged) {
-            // found again, and reported, when what is stored is compared with the tree
+            // The damage is found again, and reported, when the database is compared with the visible tree.
             return lineage.origin(0);
         }
     }

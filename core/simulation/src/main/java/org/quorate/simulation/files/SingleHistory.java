@@ -12,19 +12,21 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
- * No two sides act at once, and nothing that was shown is rolled back (docs/operating/guarantees.md). This is checked whenever a tree changes:
+ * Checks that there is no split brain, and that no visible change is rolled back (docs/operating/guarantees.md). This
+ * is checked whenever a tree changes:
  *
  * <ul>
- *   <li>A change is applied for the first time only by a quorate group, and only when all its members, or nodes with a majority of the votes, have stored it.
+ *   <li>A change is applied for the first time only by a quorate group, and only when all its members, or nodes with a
+ *       majority of the votes, have stored it.
  *   <li>No two changes continue the same state of the tree.
- *   <li>A tree is replaced only by one that continues it.
+ *   <li>A tree is replaced only by one that descends from it.
  * </ul>
  *
- * <p>The one exception is the documented one: a group writes in which no node has stored the other change. The first rule makes that
- * impossible between groups that have a majority of the votes.
+ * <p>The one exception is the documented one: a group writes although none of its nodes has stored the other change.
+ * The first rule makes that impossible between groups that have a majority of the votes.
  *
- * <p>A mixed group applies a change on delivery, so the first rule does not hold in it, and all its members count as having the change. A
- * script that breaks the ring of such a group can therefore show how pmxcfs loses a write.
+ * <p>A mixed group applies a change on delivery, so the first rule does not hold in it, and all its members count as
+ * having the change. A script that breaks the ring of such a group can therefore show how pmxcfs loses a write.
  */
 final class SingleHistory {
 
@@ -48,7 +50,9 @@ final class SingleHistory {
         withoutCommitLog.add(process);
     }
 
-    /** A process is storing a change that gives its tree this state. Returns null if nothing is wrong. */
+    /**
+     * Checks a change that a process is storing, and which gives its tree this state. Returns null if nothing is wrong.
+     */
     @Nullable
     InvariantViolation applied(FileSystemProcess process, Point point) {
         if (commits.containsKey(point)) {
@@ -77,7 +81,7 @@ final class SingleHistory {
         return null;
     }
 
-    /** Returns the nodes that have had the change in their commit logs which the given log is about to apply. */
+    /** Returns the nodes whose commit logs have contained the change that the given log is about to apply. */
     private Set<Integer> keepers(@Nullable CommitLog applying) {
         Set<Integer> keepers = new TreeSet<>();
         if (applying != null && applying.end() > applying.applied()) {
@@ -89,7 +93,7 @@ final class SingleHistory {
         return keepers;
     }
 
-    /** A leader's tree replaces a node's own. Returns null if nothing is wrong. */
+    /** Checks the replacement of a node's tree with a leader's. Returns null if nothing is wrong. */
     @Nullable
     InvariantViolation replaced(int nodeId, Point own, Point taken) {
         return taken.comesFrom(own) || mayReplace(taken, own)
@@ -98,7 +102,10 @@ final class SingleHistory {
                         .formatted(nodeId, own.version(), taken.version()));
     }
 
-    /** Returns whether the documented exception lets one state of the tree take the place of another that it does not continue. */
+    /**
+     * Returns whether the documented exception lets one state of the tree replace another that it does not descend
+     * from.
+     */
     boolean mayReplace(Point winner, Point loser) {
         Point common = winner.commonWith(loser);
         Point lost = loser.firstChangeAfter(common);
@@ -115,7 +122,7 @@ final class SingleHistory {
     private boolean mayDiverge(Point one, Point other) {
         Commit a = commits.get(one);
         Commit b = commits.get(other);
-        // A slow process may apply the change of the earlier group last, so either may be the group that went on
+        // A slow process may apply the change of the earlier group last, so either may be the group that continued
         // without the other.
         return a != null && b != null && (isWithout(a, b) || isWithout(b, a));
     }

@@ -8,13 +8,13 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * What is stored is the tree that was visible, at every instant, so that a process that is killed starts again with the tree it had
- * (spec 60 §3.3, §3.4): what a running node wrote can be loaded.
+ * Checks that the database always holds the visible tree, so that a killed process restarts with the tree that it had
+ * (spec 60 §3.3, §3.4). Everything that a running node has written must be loadable.
  */
 final class StoredTree {
     private StoredTree() {}
 
-    /** What was found; null if nothing. */
+    /** Returns the violation, or null if there is none. */
     static @Nullable InvariantViolation violation(SimulatedFileSystem machine, FileSystemProcess process) {
         Tree stored;
         try {
@@ -26,7 +26,7 @@ final class StoredTree {
         for (Entry entry : visible) {
             Entry other = stored.byInode(entry.inode());
             if (!entry.equals(other)) {
-                return violation(machine, entry + " is visible, and " + other + " is stored");
+                return violation(machine, entry + " is visible, but " + other + " is stored");
             }
         }
         if (stored.entries().size() != visible.size()) {
@@ -35,14 +35,14 @@ final class StoredTree {
                     stored.entries().stream()
                                     .filter(entry -> process.tree().byInode(entry.inode()) == null)
                                     .toList()
-                            + " is stored, and not visible");
+                            + " is stored but not visible");
         }
         return null;
     }
 
-    /** A process could not start. */
+    /** Returns the violation for a process that could not start. */
     static InvariantViolation cannotBeLoaded(SimulatedFileSystem machine, String reason) {
-        return violation(machine, "what is stored cannot be loaded: " + reason);
+        return violation(machine, "the database cannot be loaded: " + reason);
     }
 
     private static InvariantViolation violation(SimulatedFileSystem machine, String text) {

@@ -11,8 +11,9 @@ import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.simulation.RunHash;
 
 /**
- * How the trees of all nodes of a run came about: each state of a tree with the one before it. Nodes that apply the same changes to the
- * same tree go through the same points, so who has which change is a matter of ancestry.
+ * The ancestry of the trees of all nodes in a run, which links each state of a tree to the previous one. Nodes that
+ * apply the same changes to the same tree pass through the same states, so ancestry determines which node has which
+ * change.
  */
 public final class TreeLineage {
     private final Map<Long, Point> announced = new HashMap<>();
@@ -30,12 +31,12 @@ public final class TreeLineage {
             this.depth = parent == null ? 0 : parent.depth + 1;
         }
 
-        /** The root's version. */
+        /** Returns the version of the root. */
         public long version() {
             return version;
         }
 
-        /** Returns the other states that continue the state before this one. */
+        /** Returns the other states that have the same parent as this one. */
         List<Point> siblings() {
             return parent == null
                     ? List.of()
@@ -43,7 +44,8 @@ public final class TreeLineage {
         }
 
         /**
-         * Returns the state after the first change on the way from an earlier state to this one; null if there was no change.
+         * Returns the state after the first change between an earlier state and this one, or null if there was no
+         * change.
          *
          * @param earlier null for the empty tree with which a machine began
          */
@@ -56,7 +58,7 @@ public final class TreeLineage {
             return first;
         }
 
-        /** Whether a tree in this state has gone through {@code other}. */
+        /** Returns whether a tree in this state has passed through {@code other}. */
         public boolean comesFrom(Point other) {
             Point at = this;
             while (at.depth > other.depth && at.parent != null) {
@@ -65,7 +67,7 @@ public final class TreeLineage {
             return at == other;
         }
 
-        /** The youngest state both have gone through; null if they began apart. */
+        /** Returns the most recent common ancestor of two states, or null if they have none. */
         public @Nullable Point commonWith(Point other) {
             Point a = this;
             Point b = other;
@@ -84,25 +86,28 @@ public final class TreeLineage {
         }
     }
 
-    /** A new tree. */
+    /** Returns the first state of a new tree. */
     Point origin(long version) {
         return new Point(null, version);
     }
 
-    /** The state after one more change. */
+    /** Returns the state after one more change. */
     Point after(Point before, Change change) {
         Entry root = change.root();
         long version = root == null ? before.version : root.version();
         return before.next.computeIfAbsent(fingerprint(change), key -> new Point(before, version));
     }
 
-    /** A member shows its index to the others: equal trees are one state, however they came about. */
+    /**
+     * Records the index that a member sends to the others, and returns its state. Equal trees count as one state,
+     * regardless of their history.
+     */
     Point announced(byte[] index, Point own) {
         Point known = announced.putIfAbsent(RunHash.of(index, 0, index.length), own);
         return known == null ? own : known;
     }
 
-    /** The state that a member showed; null if none did. */
+    /** Returns the state for which a member has sent this index, or null if none has. */
     @Nullable
     Point find(TreeIndex index) {
         byte[] bytes = index.encode();

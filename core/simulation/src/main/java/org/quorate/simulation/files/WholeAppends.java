@@ -14,8 +14,9 @@ import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.files.TreeLineage.Point;
 
 /**
- * All workers append lines to one file. Whenever an append is acknowledged, and at rest, the file consists of whole lines, none of them twice,
- * and has every line that was acknowledged on the way to this state of the tree (docs/operating/guarantees.md).
+ * Checks that appends are atomic (docs/operating/guarantees.md). All workers append lines to one file. Whenever an
+ * append is acknowledged, and when the cluster is idle, the file consists of whole lines without duplicates. It also
+ * contains every line that was acknowledged in the ancestry of this state of the tree.
  */
 final class WholeAppends {
     static final TreePath FILE = TreePath.of("files/appended");
@@ -25,13 +26,13 @@ final class WholeAppends {
     private final Set<String> sent = new HashSet<>();
     private final List<Appended> acknowledged = new ArrayList<>();
 
-    /** Returns the bytes to append for a line that no other worker has. */
+    /** Registers a line that no other worker uses, and returns the bytes to append. */
     byte[] send(String line) {
         sent.add(line);
         return (line + '\n').getBytes(US_ASCII);
     }
 
-    /** Notes an acknowledgement and checks the tree of the process that gave it. Returns null if nothing is wrong. */
+    /** Records an acknowledgement and checks the tree of the process that gave it. Returns null if nothing is wrong. */
     @Nullable
     InvariantViolation acknowledged(String line, Acknowledgement acknowledgement, Tree tree) {
         acknowledged.add(new Appended(line, acknowledgement));
@@ -46,7 +47,7 @@ final class WholeAppends {
                 .lines()
                 .toList()) {
             if (!sent.contains(line) || !present.add(line)) {
-                return new InvariantViolation("WholeAppends", "the line '" + line + "' is torn, or is there twice");
+                return new InvariantViolation("WholeAppends", "the line '" + line + "' is torn or duplicated");
             }
         }
         for (Appended each : acknowledged) {

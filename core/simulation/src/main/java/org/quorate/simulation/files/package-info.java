@@ -1,7 +1,8 @@
 /**
- * The cluster file system on the machines of a simulated cluster: {@link org.quorate.simulation.files.FileSystems}. Each runs the
- * product's own {@link org.quorate.clusterfs.node.ClusterWriting} as a client of its simulated node; connections, the process, its data
- * base and those who write are simulated.
+ * Simulates the cluster file system on the machines of a simulated cluster; see
+ * {@link org.quorate.simulation.files.FileSystems}. Each machine runs the product's own
+ * {@link org.quorate.clusterfs.node.ClusterWriting} as a client of its simulated node. The connections, the process,
+ * its database and the writers are simulated.
  */
 @NullMarked
 package org.quorate.simulation.files;

@@ -4,11 +4,11 @@ import org.quorate.base.RingId;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Buffers are bounded (spec 20 §5.5, §2.3): nobody has to keep more than the sort queue holds, a token asks for at most 30
- * packets, and no packet is larger than the transport carries.
+ * Checks that buffers are bounded (spec 20 §5.5, §2.3). No node has to keep more packets than the sort queue holds, a
+ * token requests at most 30 retransmissions, and no packet is larger than the transport can carry.
  */
 final class BufferBounds extends Invariant {
-    /** Packets the sort queue holds, between the last one released and the newest (spec 20 §5.5). */
+    /** The capacity of the sort queue in packets, from the last one released to the newest (spec 20 §5.5). */
     private static final int SORT_QUEUE = 16384;
 
     private static final int LARGEST_PACKET = 65536;
@@ -16,15 +16,15 @@ final class BufferBounds extends Invariant {
     @Override
     void onPacketSent(Processor process, Packet packet) {
         if (packet.length() > LARGEST_PACKET) {
-            violated(process + " sends " + packet + " of " + packet.length() + " bytes; " + LARGEST_PACKET
-                    + " is what the transport carries");
+            violated(process + " sends " + packet + " of " + packet.length() + " bytes; the transport carries at most "
+                    + LARGEST_PACKET);
         }
     }
 
     @Override
     void onTokenSent(Processor process, RingId ring, OrfToken token, long fingerprint, int length) {
         int unacknowledged = token.seq - token.aru;
-        // the first token of a ring has an aru one below its sequence (spec 20 §5.3)
+        // The first token of a ring has an aru that is one below its sequence (spec 20 §5.3).
         if (unacknowledged < 0 || unacknowledged > SORT_QUEUE) {
             violated(process + " passes a token of ring " + ring + " with sequence "
                     + Integer.toUnsignedString(token.seq) + " and aru " + Integer.toUnsignedString(token.aru)

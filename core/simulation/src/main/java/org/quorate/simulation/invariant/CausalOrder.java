@@ -5,8 +5,8 @@ import java.util.Map;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Causal delivery (EVS 5): a packet that a process sends after it delivered or sent another one of the same ring has a greater
- * number, so that nobody delivers it first.
+ * Checks causal delivery (EVS 5). A packet that a process sends after it has delivered or sent another one of the same
+ * ring has a higher sequence number, so that no process delivers it first.
  */
 final class CausalOrder extends Invariant {
     private final Map<Processor, Integer> known = new HashMap<>();
@@ -19,7 +19,7 @@ final class CausalOrder extends Invariant {
         }
         Integer highest = sent.get(process);
         if (highest != null && packet.seq() <= highest) {
-            return; // sent again: NoCreation compares it with the first time
+            return; // This is a retransmission, which NoCreation compares with the original.
         }
         sent.put(process, packet.seq());
         Integer delivered = known.get(process);

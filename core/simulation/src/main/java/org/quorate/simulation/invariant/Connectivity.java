@@ -6,11 +6,17 @@ import org.quorate.simulation.PathFaults;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
-/** Questions about the faults that a cluster has at this moment. Each looks at all paths, so invariants ask them only when there is a suspicion. */
+/**
+ * Answers questions about the faults that a cluster has at this moment. Each query examines all paths, so invariants
+ * use them only when they suspect a violation.
+ */
 final class Connectivity {
     private Connectivity() {}
 
-    /** Whether each path either is cut or has no fault, not even a longer delay, and no node is paused or rejects datagrams. */
+    /**
+     * Returns whether each path is either cut or free of faults, including extra delay, and no node is paused or
+     * rejects datagrams.
+     */
     static boolean isSteady(SimulatedCluster cluster) {
         for (SimulatedNode from : cluster.nodes()) {
             if (from.isPaused() || from.isRejecting()) {
@@ -29,9 +35,10 @@ final class Connectivity {
     }
 
     /**
-     * The node that cannot send, cannot receive or both, if that is all that is wrong, and if it is the only fault since a time.
+     * Returns the node that cannot send, cannot receive or both, provided that nothing else is wrong and that this is
+     * the only fault since the given time.
      *
-     * @param sinceNanos virtual time at which all nodes were in one ring
+     * @param sinceNanos a virtual time at which all nodes were in one ring
      * @return {@code null} if there is no such node
      */
     static @Nullable SimulatedNode onlyVictim(SimulatedCluster cluster, long sinceNanos) {
@@ -46,7 +53,7 @@ final class Connectivity {
                 .orElse(null);
     }
 
-    /** Whether datagrams of any other node reach this one. */
+    /** Returns whether datagrams from any other node reach this one. */
     static boolean canReceive(SimulatedNode node) {
         SimulatedCluster cluster = node.cluster();
         for (SimulatedNode from : cluster.nodes()) {

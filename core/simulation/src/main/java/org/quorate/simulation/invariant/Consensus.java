@@ -11,9 +11,10 @@ import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * Consensus (Totem, section 4.3; spec 20 §4.4): who passes a commit token on has agreed to the ring it forms: its members are those he
- * told in his last join, less the failed ones he told. A processor that could not receive goes on alone without having told so; and
- * where joins are delayed ({@code send_join}) the last one may not have left yet.
+ * Checks consensus (Totem, section 4.3; spec 20 §4.4). A process that forwards a commit token has agreed to the ring
+ * that the token forms: the members are the proc list of its last join minus its failed list. There are two exceptions.
+ * A processor that has failed to receive forms a ring by itself without announcing that. If joins are delayed
+ * ({@code send_join}), the last join may not have been sent yet.
  */
 final class Consensus extends Invariant {
     private final Map<Processor, SortedSet<Integer>> told = new HashMap<>();
@@ -47,7 +48,7 @@ final class Consensus extends Invariant {
         }
         if (!members.equals(agreed)) {
             violated(process + " passes the commit token of ring " + token.ringId + " with "
-                    + Arrays.toString(token.addr) + ", but its last join told " + agreed);
+                    + Arrays.toString(token.addr) + ", but its last join proposed " + agreed);
         }
     }
 

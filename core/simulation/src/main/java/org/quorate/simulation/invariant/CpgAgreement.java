@@ -19,11 +19,12 @@ import org.quorate.simulation.OrderHistory.MessageId;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Closed process groups (spec 30 §3): a client's member lists follow from each other by who left and who joined, and clients that
- * deliver a message in the same configuration deliver it to the same members: membership changes and messages come in one order.
- * When a ring has synchronised, nobody is in a group whose node is not in the ring; before that a client that leaves or dies shows its
- * group as it was (spec 30 §3.3). The order of the messages themselves is {@link OrderHistory}'s, who is missing
- * when all is quiet {@link CpgMembership}'s.
+ * Checks the guarantees of closed process groups (spec 30 §3). Each member list of a client follows from the previous
+ * one and from who left and joined. Clients that deliver a message in the same configuration see the same members when
+ * they do, so membership changes and messages have one order. Once a ring has synchronised, no group has a member whose
+ * node is outside the ring; before that, a client that leaves or dies shows its group as it was (spec 30 §3.3).
+ * {@link OrderHistory} checks the order of the messages themselves, and {@link CpgMembership} checks the members of an
+ * idle cluster.
  */
 final class CpgAgreement extends Invariant {
     private record Client(Processor process, long number) {}
@@ -35,20 +36,23 @@ final class CpgAgreement extends Invariant {
 
     private record Seen(Client client, List<Member> members) {}
 
-    /** What a client was told last of its group, and the ring its node was in then. */
+    /** A client's latest view of its group, and the ring that its node was in at the time. */
     private record View(List<Member> members, RingId toldIn) {}
 
     private final Map<Client, View> views = new HashMap<>();
     private final Map<Processor, RingId> synchronizedRings = new HashMap<>();
     private final Map<Place, Seen> places = new HashMap<>();
 
-    /** A client that left goes on to hear of its group until it closes its connection, as with the original (spec 30 §3.2). */
+    /**
+     * The clients that have left. As with corosync, such a client receives its group's events until it closes its
+     * connection (spec 30 §3.2).
+     */
     private final Set<Client> left = new HashSet<>();
 
     @Override
     void onCpgConfiguration(Processor process, long number, CpgConfiguration change) {
         Client client = new Client(process, number);
-        // a client that joins gets the whole group, whatever one with its number knew before it
+        // A joining client gets the whole group, regardless of what an earlier client with the same number knew.
         boolean isJoining = change.joined().stream().anyMatch(member -> isSelf(client, member));
         if (!isJoining && left.contains(client)) {
             return;
@@ -66,8 +70,8 @@ final class CpgAgreement extends Invariant {
         expected.sort(Comparator.comparingInt(Member::nodeId).thenComparingInt(Member::pid));
         List<Member> now = members(change.members());
         if (!before.isEmpty() && !expected.equals(now)) {
-            violated(process + " tells client " + number + " that its group is " + now + ", but " + before + " less "
-                    + members(change.left()) + " and with " + members(change.joined()) + " is " + expected);
+            violated(process + " tells client " + number + " that its group is " + now + ", but " + before + " minus "
+                    + members(change.left()) + " plus " + members(change.joined()) + " is " + expected);
         }
         if (process.ring().equals(synchronizedRings.get(process))) {
             demandPresent(client, now);
@@ -86,7 +90,7 @@ final class CpgAgreement extends Invariant {
         if (event instanceof NodeEvent.Synchronized ready) {
             synchronizedRings.put(process, ready.ringId());
             views.forEach((client, view) -> {
-                // one that heard nothing in this ring may have ended
+                // A client that has received no view in this ring may have exited.
                 if (client.process.equals(process) && ready.ringId().equals(view.toldIn)) {
                     demandPresent(client, view.members);
                 }
@@ -99,7 +103,7 @@ final class CpgAgreement extends Invariant {
         for (Member member : members) {
             if (ring != null && !contains(ring.members(), member.nodeId)) {
                 violated(client.process + " tells client " + client.number + " that its group is " + members + "; node "
-                        + member.nodeId + " is not in ring " + client.process.ring() + ", which it is in");
+                        + member.nodeId + " is not in its current ring " + client.process.ring());
             }
         }
     }

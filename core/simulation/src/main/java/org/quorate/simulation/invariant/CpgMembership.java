@@ -8,14 +8,17 @@ import org.quorate.simulation.OrderHistory.MemberId;
 import org.quorate.simulation.SimulatedCluster;
 
 /**
- * Closed process groups at rest (spec 30 §3.4): when all nodes are in one ring and nothing happens any more, every client sees
- * exactly the clients that live, none that died with a node and none that lives and was forgotten.
+ * Checks the closed process groups of an idle cluster (spec 30 §3.4). When all nodes are in one ring and nothing
+ * happens any more, every client sees exactly the live clients: none that died with its node remains, and no live one
+ * is missing.
  */
 public final class CpgMembership {
     private CpgMembership() {}
 
     /**
-     * @throws InvariantViolation naming a client and what is wrong with what it sees
+     * Checks the view of every live client.
+     *
+     * @throws InvariantViolation naming a client and what is wrong with its view
      */
     public static void check(SimulatedCluster cluster, OrderHistory history) {
         SortedMap<MemberId, SortedSet<MemberId>> views = history.viewsOfTheLiving(cluster);
@@ -23,7 +26,7 @@ public final class CpgMembership {
             if (!view.equals(views.keySet())) {
                 throw new InvariantViolation(
                         "CpgMembership",
-                        client + " sees the group " + view + ", but " + views.keySet() + " are the clients that live");
+                        client + " sees the group " + view + ", but the live clients are " + views.keySet());
             }
         });
     }

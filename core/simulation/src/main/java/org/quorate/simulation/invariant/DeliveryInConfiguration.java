@@ -3,9 +3,9 @@ package org.quorate.simulation.invariant;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Delivery of configuration changes (EVS 2): a packet is delivered in the regular configuration it was sent in, or in the
- * transitional one that follows it, and its originator was a member of that configuration. In the transitional configuration it
- * came from a member of it, or all that was sent before it is known.
+ * Checks the delivery of configuration changes (EVS 2). A packet is delivered in the regular configuration in which it
+ * was sent, or in the transitional one that follows it, and its originator was a member of that regular configuration.
+ * A packet that is delivered in the transitional configuration comes from a member of that configuration.
  */
 final class DeliveryInConfiguration extends Invariant {
     @Override

@@ -6,8 +6,8 @@ import org.quorate.base.RingId;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Failure atomicity (EVS 4): processes that go together from one regular configuration to the next deliver the same packets in
- * between, before and after the transitional change alike.
+ * Checks failure atomicity (EVS 4). Processes that move together from one regular configuration to the next deliver the
+ * same packets in between, both before and after the transitional configuration.
  */
 final class FailureAtomicity extends Invariant {
     private record Passage(RingId from, RingId to) {}
@@ -47,9 +47,10 @@ final class FailureAtomicity extends Invariant {
         Outcome other = outcomes.putIfAbsent(passage, new Outcome(process, delivered));
         if (other != null && !other.delivered.equals(delivered)) {
             violated(process + " and " + other.process + " go from ring " + passage.from + " to " + passage.to
-                    + " together, but delivered " + delivered.regular + " and " + other.delivered.regular
-                    + " packets in it, with the transitional configuration " + delivered.all + " and "
-                    + other.delivered.all + ", or not the same ones");
+                    + " together, but delivered different packets: " + delivered.regular + " and "
+                    + other.delivered.regular
+                    + " in the regular configuration, " + delivered.all + " and " + other.delivered.all
+                    + " including the transitional one");
         }
     }
 

@@ -13,24 +13,30 @@ import org.quorate.config.TotemParameters;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * Flow control (Totem, section 4.2; spec 20 §5.2.1): one visit of the token sends at most {@code max_messages} packets, new and
- * again, and the token never counts more than {@code window_size} in a rotation. With {@code fast_recovery} it may send
- * {@code window_growth} times as many, but no more bytes, and some of them after the token.
+ * Checks flow control (Totem, section 4.2; spec 20 §5.2.1). One visit of the token sends at most {@code max_messages}
+ * packets, including retransmissions, and the token never counts more than {@code window_size} in a rotation. With
+ * {@code fast_recovery}, a visit may send {@code window_growth} times as many packets but no more bytes, and it may
+ * send some of them after the token.
  */
 final class FlowControlBounds extends Invariant {
     private static final class Visit {
         private int lastToken = -1;
         private RingId ring = RingId.NONE;
-        /** A visit whose token was held ends without a token when the ring is given up. */
+        /**
+         * The ring of the counted packets. It is tracked separately, because a visit that holds the token ends without
+         * sending it if the ring is abandoned.
+         */
         private RingId ringOfPackets = RingId.NONE;
 
         private int sent;
         private long bytes;
 
-        /** Of the packets that this process numbered. */
+        /** The highest sequence number that this process has assigned. */
         private @Nullable Integer highestOwn;
 
-        /** What the token covered when it left; null if a packet of the next visit was seen since. */
+        /**
+         * The sequence number of the token when it was sent, or null if a packet of the next visit has been seen since.
+         */
         private @Nullable Integer covered;
 
         private void begin() {

@@ -11,8 +11,9 @@ import org.quorate.totem.wire.MembJoin;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * One promise, checked as things happen. What a {@link Processor} remembers of its rings is that before the call. Rings whose id may
- * have been used twice, because a state directory was lost, are left out by {@link Invariants}.
+ * One invariant, which is checked as events happen. During a call, a {@link Processor} still shows the ring that it was
+ * in before the event. {@link Invariants} filters out the rings whose id may have been used twice because a state
+ * directory was lost.
  */
 abstract class Invariant {
     private Violations violations = new Violations();
@@ -21,12 +22,12 @@ abstract class Invariant {
         violations = target;
     }
 
-    /** Notes a violation; the first one ends the run. */
+    /** Records a violation. The first one ends the run. */
     final void violated(String text) {
         violations.add(new InvariantViolation(getClass().getSimpleName(), text));
     }
 
-    /** Virtual time has passed; called whenever violations are asked for. */
+    /** Called after virtual time has passed, whenever the violations are queried. */
     void onTime() {}
 
     void onStart(Processor process) {}
@@ -37,25 +38,25 @@ abstract class Invariant {
 
     void onStateLost(int nodeId) {}
 
-    /** An ordered packet goes out, new or again, not encapsulated. */
+    /** Called when an ordered packet that is not encapsulated is sent or retransmitted. */
     void onPacketSent(Processor process, Packet packet) {}
 
-    /** An encapsulated packet goes out in recovery; {@code inner} is the old ring's packet in it. */
+    /** Called when an encapsulated packet is sent during recovery. {@code inner} is the old ring's packet inside it. */
     void onRecoveryPacketSent(Processor process, Packet packet, Packet inner) {}
 
-    /** A join or a leave goes out. */
+    /** Called when a join or a leave is sent. */
     void onJoinSent(Processor process, MembJoin join) {}
 
-    /** A join or a leave arrives. */
+    /** Called when a join or a leave arrives. */
     void onJoinReceived(Processor process, MembJoin join) {}
 
-    /** A commit token goes out, new or again. */
+    /** Called when a commit token is sent or retransmitted. */
     void onCommitTokenSent(Processor process, CommitToken token) {}
 
     /**
-     * A token goes out, new or again.
+     * Called when a token is sent or retransmitted.
      *
-     * @param fingerprint of all its bytes
+     * @param fingerprint the hash of all its bytes
      */
     void onTokenSent(Processor process, RingId ring, OrfToken token, long fingerprint, int length) {}
 
@@ -63,12 +64,15 @@ abstract class Invariant {
 
     void onConfiguration(Processor process, ConfigurationChange change) {}
 
-    /** The process enters a configuration that is not checked: what is known of its present ring is of no use. */
+    /**
+     * Called when the process enters a configuration that is not checked. What is known about its current ring must be
+     * discarded.
+     */
     void onUnchecked(Processor process) {}
 
     void onEvent(Processor process, NodeEvent event) {}
 
-    /** A cpg client got a whole message of the run's traffic. */
+    /** Called when a cpg client has received a complete test message. */
     void onMessage(Processor process, long client, MessageId message) {}
 
     void onCpgConfiguration(Processor process, long client, CpgConfiguration change) {}

@@ -24,11 +24,12 @@ import org.quorate.totem.wire.OrfToken;
 import org.quorate.totem.wire.Verdict;
 
 /**
- * All promises of a cluster, checked during a run: an observer that reads what the nodes send, deliver and store, and tells each
- * {@link Invariant}. Ask {@link #throwIfViolated()} after each stretch of the run; nothing is thrown into a node.
+ * Checks all protocol invariants during a run. It observes what the nodes send, deliver and store, and passes that to
+ * each {@link Invariant}. Call {@link #throwIfViolated()} after each part of the run; no exception is ever thrown into
+ * a node.
  *
- * <p>One exception concerns them all: a node whose state directory was lost may use ring ids a second time. Rings that such a node
- * represents, up to the highest sequence it had, are not checked any more.
+ * <p>One exception applies to all invariants: a node whose state directory was lost may reuse ring ids. Rings with such
+ * a node as their representative are no longer checked, up to the highest ring sequence that it had reached.
  */
 public final class Invariants implements Observer {
     private final Violations violations = new Violations();
@@ -66,7 +67,10 @@ public final class Invariants implements Observer {
         all.forEach(invariant -> invariant.reportTo(violations));
     }
 
-    /** The names of the promises, as violations show them; {@code Liveness} and the clients' order are asked for at the end. */
+    /**
+     * Returns the names of the invariants, as they appear in violations. {@code Liveness} and the clients' message
+     * order are checked separately, at the end of a run.
+     */
     public List<String> names() {
         return all.stream()
                 .map(invariant -> invariant.getClass().getSimpleName())
@@ -74,7 +78,9 @@ public final class Invariants implements Observer {
     }
 
     /**
-     * @throws InvariantViolation the first one of the run
+     * Reports the first violation of the run, if there was one.
+     *
+     * @throws InvariantViolation if an invariant was violated
      */
     public void throwIfViolated() {
         all.forEach(Invariant::onTime);
@@ -84,12 +90,18 @@ public final class Invariants implements Observer {
         }
     }
 
-    /** Whether this configuration guarantees a single quorate partition, as long as nobody lowers the expected votes. */
+    /**
+     * Returns whether this configuration guarantees a single quorate partition, as long as nobody lowers the expected
+     * votes.
+     */
     public static boolean guaranteesOneQuorum(Cmap map) {
         return QuorumSafety.isPromisedBy(map);
     }
 
-    /** An operator sets expected votes on a node: what that does is the operator's decision, until the node's ring changes. */
+    /**
+     * Records that an operator has set the expected votes on a node. The consequences are the operator's responsibility
+     * until the node's ring changes.
+     */
     public void onVotesSetByHand(SimulatedNode node) {
         Processor process = process(node);
         if (process != null) {
@@ -154,7 +166,7 @@ public final class Invariants implements Observer {
             case MEMB_JOIN -> onJoinSent(process, packet, offset, length);
             case MEMB_COMMIT_TOKEN -> onCommitTokenSent(process, packet, offset, length);
             case MEMB_MERGE_DETECT, TOKEN_HOLD_CANCEL -> {
-                // they promise nothing
+                // No invariant concerns these messages.
             }
         }
     }
@@ -170,7 +182,7 @@ public final class Invariants implements Observer {
     private void onJoinSent(Processor process, byte[] bytes, int offset, int length) {
         MembJoin join = new MembJoin();
         if (join.decode(bytes, offset, length, Endian.LITTLE) != Verdict.VALID) {
-            throw new IllegalArgumentException(process + " sent a join that is none");
+            throw new IllegalArgumentException(process + " sent a malformed join");
         }
         for (Invariant invariant : all) {
             invariant.onJoinSent(process, join);
@@ -180,7 +192,7 @@ public final class Invariants implements Observer {
     private void onCommitTokenSent(Processor process, byte[] bytes, int offset, int length) {
         CommitToken commit = new CommitToken();
         if (commit.decode(bytes, offset, length, Endian.LITTLE) != Verdict.VALID) {
-            throw new IllegalArgumentException(process + " sent a commit token that is none");
+            throw new IllegalArgumentException(process + " sent a malformed commit token");
         }
         for (Invariant invariant : all) {
             invariant.onCommitTokenSent(process, commit);
@@ -189,7 +201,7 @@ public final class Invariants implements Observer {
 
     private void onTokenSent(Processor process, byte[] bytes, int offset, int length) {
         if (token.decode(bytes, offset, length, Endian.LITTLE) != Verdict.VALID) {
-            throw new IllegalArgumentException(process + " sent a token that is none");
+            throw new IllegalArgumentException(process + " sent a malformed token");
         }
         if (!token.isOf(lastTokenRing)) {
             lastTokenRing = new RingId(token.ringRep, token.ringSeq);
@@ -203,7 +215,7 @@ public final class Invariants implements Observer {
         }
     }
 
-    /** Which ids a representative used, installed or not. */
+    /** Records the highest ring sequence that a representative has used, whether or not the ring was installed. */
     private void noteRing(RingId ring) {
         highestRing.merge(ring.rep(), ring.seq(), (a, b) -> Long.compareUnsigned(a, b) < 0 ? b : a);
     }

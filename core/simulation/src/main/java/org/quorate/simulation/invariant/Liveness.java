@@ -16,19 +16,20 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * Termination (Totem, section 5, theorem of termination; spec 20 §4): once faults have stopped, all nodes that reach each other are
- * in one ring within {@link #boundMillis}, synchronised.
+ * Checks termination (Totem, section 5, theorem of termination; spec 20 §4). Once the faults have stopped, all nodes
+ * that can reach each other form one synchronised ring within {@link #boundMillis}.
  */
 public final class Liveness {
-    /** Formations that may fail and begin anew, with roles that shift: more than any run has needed. */
+    /** How many attempts to form a ring may fail and restart, with changing roles. No run has needed this many. */
     private static final int FORMATIONS = 8;
 
     private Liveness() {}
 
     /**
-     * How long it may take at most: every link is noticed to be up again; what is left of an old ring is given up by its token
-     * loss timeout; then some formations, each with its joins, its consensus, its commit and its recovery token; the representative
-     * of an idle ring looks for others after its merge timeout. In ms.
+     * Returns the time limit in ms. It allows for every link to be detected as up again, for the token loss timeout of
+     * an old ring, and for several attempts to form a ring. Each attempt has its joins, its consensus timeout, its
+     * commit and recovery tokens, and the merge timeout after which the representative of an idle ring looks for other
+     * rings.
      */
     public static long boundMillis(ClusterConfiguration configuration) {
         TotemParameters totem = configuration.totem();
@@ -41,14 +42,17 @@ public final class Liveness {
         return links + totem.get(TOKEN_MS) + FORMATIONS * formation;
     }
 
-    /** The nodes that are not yet in one synchronised ring of all, each with what it is in; empty if all are. */
+    /**
+     * Describes the state of each node that is not yet in one synchronised ring of all nodes. The list is empty if all
+     * are.
+     */
     public static List<String> stragglers(SimulatedCluster cluster) {
         List<String> stragglers = new ArrayList<>();
         List<SimulatedNode> nodes = cluster.nodes();
         QuorumView first = null;
         for (SimulatedNode node : nodes) {
             if (!node.isRunning() || node.isStopping()) {
-                stragglers.add(node + (node.isRunning() ? " is stopping" : " does not run"));
+                stragglers.add(node + (node.isRunning() ? " is stopping" : " is not running"));
                 continue;
             }
             QuorumView status = node.node().quorumStatus();
@@ -63,11 +67,11 @@ public final class Liveness {
         return stragglers;
     }
 
-    /** The violation to be reported when the bound has passed. */
+    /** Returns the violation to report when the time limit has passed. */
     public static InvariantViolation violation(SimulatedCluster cluster, long millis) {
         return new InvariantViolation(
                 "Liveness",
-                "the nodes did not become one ring within " + millis + " ms after the faults stopped: "
+                "the nodes did not form one ring within " + millis + " ms after the faults stopped: "
                         + String.join("; ", stragglers(cluster)));
     }
 }

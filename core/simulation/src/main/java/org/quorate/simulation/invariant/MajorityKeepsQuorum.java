@@ -8,8 +8,9 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * A healthy majority keeps its quorum (docs/operating/failures.md): if one node of a ring of all can no longer send, receive or both, and nothing else is
- * wrong, none of the others reports the loss of quorum, not even for a moment.
+ * Checks that a healthy majority keeps its quorum (docs/operating/failures.md). If one node in a ring of all nodes can
+ * no longer send, receive or both, and nothing else is wrong, no other node reports a loss of quorum, not even for a
+ * moment.
  */
 final class MajorityKeepsQuorum extends Invariant {
     /** When each process last reported quorum in a ring of all nodes, unless it has lost quorum since. */

@@ -9,8 +9,8 @@ import org.quorate.base.RingId;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Agreement on the membership (Totem, section 5; spec 20 §4): all that install a ring install it with the same members, each of
- * them is one, and so is the representative the ring is named after.
+ * Checks agreement on the membership (Totem, section 5; spec 20 §4). All processes that install a ring install it with
+ * the same members. Each of these processes is a member, and so is the representative in the ring id.
  */
 final class MembershipAgreement extends Invariant {
     private record Installed(Processor process, int[] members) {}
@@ -27,7 +27,7 @@ final class MembershipAgreement extends Invariant {
                     + Arrays.toString(change.members()));
         }
         if (!contains(change.members(), change.ringId().rep())) {
-            violated(process + " installs ring " + change.ringId() + ", whose representative is no member of it: "
+            violated(process + " installs ring " + change.ringId() + ", whose representative is not a member of it: "
                     + Arrays.toString(change.members()));
         }
         Installed other = installed.putIfAbsent(change.ringId(), new Installed(process, change.members()));

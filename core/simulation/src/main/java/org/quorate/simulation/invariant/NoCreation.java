@@ -5,8 +5,8 @@ import java.util.Map;
 import org.quorate.base.RingId;
 
 /**
- * Basic delivery, first part (EVS 1.3): what a process delivers was sent, by the process it names, and has not changed on the
- * way. A recovered packet is the one that was sent in the old ring.
+ * Checks basic delivery, first part (EVS 1.3). Every packet that a process delivers was sent by the process that it
+ * names, and has not changed in transit. A recovered packet is identical to the one that was sent in the old ring.
  */
 final class NoCreation extends Invariant {
     private final Map<RingId, SentPackets> sent = new HashMap<>();

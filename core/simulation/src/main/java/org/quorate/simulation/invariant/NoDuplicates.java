@@ -7,9 +7,14 @@ import java.util.Set;
 import org.quorate.base.RingId;
 import org.quorate.totem.ConfigurationChange;
 
-/** Basic delivery, second part (EVS 1.4): no process delivers a packet twice, not even in another configuration. */
+/**
+ * Checks basic delivery, second part (EVS 1.4). No process delivers a packet twice, not even in another configuration.
+ */
 final class NoDuplicates extends Invariant {
-    /** Rings a process has left need no numbers: nothing of them may come any more. */
+    /**
+     * The rings that each process has left. They need no sequence numbers, because none of their packets may be
+     * delivered any more.
+     */
     private final Map<Processor, Set<RingId>> left = new HashMap<>();
 
     private final Map<Processor, Integer> highest = new HashMap<>();

@@ -16,9 +16,10 @@ import org.quorate.totem.wire.CommitToken;
 import org.quorate.totem.wire.MembJoin;
 
 /**
- * No living process is evicted before its timeouts (docs/operating/failures.md). A node may put a living member on its failed list only for the reasons
- * that corosync has: it has gathered for a consensus timeout, another node's join lists that member, or that member's join lists this node.
- * An ICMP error is no reason, nor is the exit notice of an earlier process, and the time of a tentative gather does not count.
+ * Checks that no live process is evicted before its timeouts (docs/operating/failures.md). A node may put a live member
+ * on its failed list only for the reasons that corosync has: it has gathered for a consensus timeout, another node's
+ * join lists that member, or that member's join lists this node. An ICMP error is not a reason, nor is the exit notice
+ * of an earlier process, and the time of a tentative gather does not count.
  *
  * <p>A node with {@code silence_timeout} has a shorter timeout, which this does not check.
  */
@@ -27,7 +28,7 @@ final class NoEarlyEviction extends Invariant {
 
     /** What a process has seen since it installed its ring. */
     private static final class Gather {
-        /** When it sent its first join that is not tentative, on its own clock; negative before. */
+        /** When the process sent its first join that is not tentative, on its own clock. It is negative until then. */
         long beganNanos = -1;
 
         final Set<Integer> accused = new HashSet<>();
@@ -35,7 +36,9 @@ final class NoEarlyEviction extends Invariant {
 
     private final Map<Processor, Gather> gathers = new HashMap<>();
 
-    /** By node, the rings that its living process has committed to. A member of any other ring was an earlier process. */
+    /**
+     * The rings that each node's live process has committed to. In any other ring, the member was an earlier process.
+     */
     private final Map<Integer, Set<RingId>> commitments = new HashMap<>();
 
     @Override
@@ -93,12 +96,15 @@ final class NoEarlyEviction extends Invariant {
                     && commitments.getOrDefault(id, Set.of()).contains(process.ring())
                     && gatherMs < shortestTimeoutMs(process.node().node().configuration())) {
                 violated(process + " lists node " + id + " as failed " + gatherMs + " ms into its gather, although that"
-                        + " member of ring " + process.ring() + " lives and nobody else has listed it");
+                        + " member of ring " + process.ring() + " is alive and no other node has listed it");
             }
         }
     }
 
-    /** From the first join, which may have left up to {@code send_join} or one {@code join} period after the gather began. */
+    /**
+     * Returns the shortest legal time until an eviction, counted from the first join. That join may have been sent up
+     * to {@code send_join} or one {@code join} period after the gather began.
+     */
     private static long shortestTimeoutMs(ClusterConfiguration configuration) {
         TotemParameters totem = configuration.totem();
         return configuration.knet().detection().silenceMs() > 0

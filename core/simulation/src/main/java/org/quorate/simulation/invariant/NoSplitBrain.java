@@ -21,30 +21,36 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 
 /**
- * No two sides act at once (docs/operating/failures.md), measured in virtual time. A node is <em>stale</em> while it reports quorum although another node
- * reports quorum in a later ring without it.
+ * Checks the time bounds on split brain (docs/operating/failures.md), in virtual time. A node is <em>stale</em> while
+ * it reports quorum although another node reports quorum in a later ring without it.
  *
  * <ul>
- *   <li>If all nodes have {@code silence_timeout} and the later ring has a majority by the votes of its nodes, no node is ever stale.
- *   <li>If one node is cut off in either direction or in both, and nothing else is wrong, it is stale for at most the {@code hold} time of an
- *       idle token and one {@code join} period. That is how far the token timeouts of two nodes can be apart, and it is what corosync does ({@code OneWayFaultsTest} of the
- *       module {@code interop}). Only a node with corosync's timing that cannot send on young links also waits for a commit token, as corosync does.
- *   <li>After any other faults it is stale for at most {@code token} and twice {@code consensus} from when they stop changing: corosync's
- *       time to miss the token, to fail at one formation and to form a ring. While datagrams get lost corosync has no bound. A link that comes up
- *       for the first time since the last fault is a change, too; one that flaps is not.
- *   <li>A node whose new ring waits for the quorum device has the device's {@code sync_timeout} on top of that.
+ *   <li>If all nodes have {@code silence_timeout} and the later ring has a majority by the votes of its nodes, no node
+ *       is ever stale.
+ *   <li>If one node is cut off in either direction or in both, and nothing else is wrong, it is stale for at most the
+ *       {@code hold} time of an idle token plus one {@code join} period. That is how far the token timeouts of two
+ *       nodes can be apart, and it is what corosync does ({@code OneWayFaultsTest} of the module {@code interop}). Only
+ *       a node with corosync's timing that cannot send on links that came up recently also waits for a commit token, as
+ *       corosync does.
+ *   <li>After any other faults, it is stale for at most {@code token} plus twice {@code consensus} from when the faults
+ *       stop changing. That is corosync's time to miss the token, to fail at one attempt and to form a ring. While
+ *       datagrams are being lost, corosync has no bound. A link that comes up for the first time since the last fault
+ *       also counts as a change; a flapping link does not.
+ *   <li>A node whose new ring waits for the QDevice is allowed the device's {@code sync_timeout} in addition.
  * </ul>
  *
- * <p>A stopped process reports nothing, so it is not stale before it continues. The options that give up a single quorum are those of {@link
- * QuorumSafety}.
+ * <p>A paused process reports nothing, so it is not stale until it is resumed. {@link QuorumSafety} lists the options
+ * that do not guarantee a single quorum.
  */
 final class NoSplitBrain extends Invariant {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** The lease tolerates clock rates that differ by 6 %. */
+    /** The largest drift of one clock. The lease tolerates clock rates that differ by 6 %. */
     private static final int MOST_DRIFT_PPM = 30_000;
 
-    /** A link starts with ten times its timeout, and the factor falls by one each second. */
+    /**
+     * How long a link counts as young. It starts with ten times its timeout, and the factor falls by one each second.
+     */
     private static final long YOUNG_LINK_NANOS = 9_000 * NANOS_PER_MS;
 
     private record Link(int nodeId, int peerId, int number) {}
@@ -56,7 +62,7 @@ final class NoSplitBrain extends Invariant {
         final List<Integer> members;
         final long sinceNanos;
 
-        /** Since when the node is stale; negative if it is not. */
+        /** When the node became stale, or a negative value if it is not stale. */
         long staleNanos = -1;
 
         Report(Processor process, NodeEvent.QuorumChanged changed) {
@@ -79,7 +85,10 @@ final class NoSplitBrain extends Invariant {
     /** When each link last came up. */
     private final Map<Link, Long> linkUpNanos = new HashMap<>();
 
-    /** After a repair the links come up one by one, and each can make a formation fail. So the network is steady only from the last. */
+    /**
+     * When the last link came back. After a repair the links come up one by one, and each can make a ring formation
+     * fail, so the network is steady only from the last one.
+     */
     private long lastLinkBackNanos;
 
     @Override
@@ -102,7 +111,10 @@ final class NoSplitBrain extends Invariant {
         }
     }
 
-    /** Each link counts once after a fault, or a bug that makes a link flap would excuse itself forever. */
+    /**
+     * Records that a link has come up. Each link counts only once after a fault; otherwise a bug that makes a link flap
+     * would excuse itself forever.
+     */
     private void onLinkUp(SimulatedCluster cluster, Link link) {
         Long before = linkUpNanos.put(link, cluster.nowNanos());
         if (before == null || before <= cluster.lastFaultNanos()) {
@@ -165,8 +177,9 @@ final class NoSplitBrain extends Invariant {
     }
 
     /**
-     * Two reports without a common member supersede each other, so both nodes are judged. If the node with the earlier ring waits for its
-     * device, that one wait is the cause in both judgments.
+     * Returns the extra time allowed because the other node waits for its QDevice. Two reports without a common member
+     * supersede each other, so both nodes are checked. If the node with the earlier ring waits for its device, that one
+     * wait is the cause in both checks.
      */
     private static long earlierReportsWaitMs(Report judged, Report other) {
         return Long.compareUnsigned(other.ring.seq(), judged.ring.seq()) < 0 && judged.supersedes(other)
@@ -180,7 +193,10 @@ final class NoSplitBrain extends Invariant {
         return totem.get(HOLD_MS) + totem.get(JOIN_MS) + commitMs;
     }
 
-    /** With corosync's timing a young link stays up beyond the token timeout, so a node that cannot send hears the others' joins and agrees. */
+    /**
+     * Returns whether the node also waits for a commit token. With corosync's timing, a young link stays up beyond the
+     * token timeout, so a node that cannot send still receives the others' joins and agrees to them.
+     */
     private boolean waitsForCommitToken(SimulatedNode node) {
         long youngFromNanos = node.cluster().lastFaultNanos() - YOUNG_LINK_NANOS;
         return !node.configuration().knet().detection().fastRecovery()
@@ -200,7 +216,10 @@ final class NoSplitBrain extends Invariant {
                         && Math.abs(node.driftPpm()) <= MOST_DRIFT_PPM);
     }
 
-    /** A node that has just started does not expect the QDevice's votes yet, but the guarantee counts them. */
+    /**
+     * Returns whether the reported ring has a majority. A node that has just started does not expect the QDevice's
+     * votes yet, but the guarantee counts them.
+     */
     private static boolean isMajority(Report report) {
         SimulatedCluster cluster = report.process.node().cluster();
         int votes = report.members.stream()
@@ -214,7 +233,10 @@ final class NoSplitBrain extends Invariant {
                 > Math.max(info.highestExpected(), info.qdeviceVotes() == 0 ? 0 : configured + info.qdeviceVotes());
     }
 
-    /** As with corosync, the verdict on a new ring waits for the quorum device, for at most its {@code sync_timeout} (docs/operating/qdevice.md). */
+    /**
+     * Returns how long the node may wait for its QDevice. As with corosync, the quorum decision for a new ring waits
+     * for the device, for at most its {@code sync_timeout} (docs/operating/qdevice.md).
+     */
     private static long deviceWaitMs(SimulatedNode node) {
         Services services = node.node().services();
         boolean isWaiting = info(node).qdeviceVotes() > 0 && services.gate().isInSync();
@@ -225,7 +247,7 @@ final class NoSplitBrain extends Invariant {
         return Objects.requireNonNull(node.node().services().votequorum().getInfo(0));
     }
 
-    /** How far the timeouts of the fastest and of the slowest clock can be apart. */
+    /** Returns how far the timeouts of the fastest and the slowest clock can be apart, in ms. */
     private static long driftMs(SimulatedCluster cluster, TotemParameters totem) {
         long ppm = cluster.nodes().stream()
                 .mapToLong(node -> Math.abs(node.driftPpm()))

@@ -8,12 +8,12 @@ import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.Verdict;
 
 /**
- * An ordered packet, which the ring it was numbered in and its number identify (spec 20 §2.4).
+ * An ordered packet, identified by the ring in which it was numbered and by its sequence number (spec 20 §2.4).
  *
- * @param fingerprint of all its bytes
+ * @param fingerprint the hash of all its bytes
  */
 record Packet(RingId ring, int seq, int originator, long fingerprint, int length) {
-    /** Reads packets; keeps the last ring, which most packets are of. */
+    /** Decodes packets. It caches the last ring id, which most packets share. */
     static final class Decoder {
         private final McastMessage message = new McastMessage();
         private RingId last = RingId.NONE;
@@ -25,7 +25,7 @@ record Packet(RingId ring, int seq, int originator, long fingerprint, int length
         Packet decode(byte[] bytes, int offset, int length) {
             Endian order = Header.byteOrder(bytes, offset);
             if (order == null || message.decode(bytes, offset, length, order) != Verdict.VALID) {
-                throw new IllegalArgumentException("a node sent or delivered a packet that is none");
+                throw new IllegalArgumentException("a node sent or delivered a malformed packet");
             }
             if (!message.isOf(last)) {
                 last = new RingId(message.ringRep, message.ringSeq);

@@ -5,7 +5,10 @@ import org.quorate.base.RingId;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.totem.ConfigurationChange;
 
-/** One life of a node, and the configuration it is in. A node that is started again is another process, as in the paper. */
+/**
+ * One incarnation of a node, and the configuration that it is in. A restarted node is a different process, as in the
+ * EVS paper.
+ */
 final class Processor {
     private final SimulatedNode node;
     private final int incarnation;
@@ -30,7 +33,7 @@ final class Processor {
         return node;
     }
 
-    /** The configured votes of all nodes of the cluster. */
+    /** Returns the configured votes of all nodes of the cluster. */
     int clusterVotes() {
         if (clusterVotes < 0) {
             clusterVotes = node.cluster().nodes().stream()
@@ -40,19 +43,19 @@ final class Processor {
         return clusterVotes;
     }
 
-    /** The last regular configuration; {@code null} before the first. */
+    /** Returns the last regular configuration, or {@code null} before the first. */
     @Nullable
     ConfigurationChange regular() {
         return regular;
     }
 
-    /** The transitional configuration that followed it, {@code null} outside of one. */
+    /** Returns the current transitional configuration, or {@code null} outside of one. */
     @Nullable
     ConfigurationChange transitional() {
         return transitional;
     }
 
-    /** The id of the last regular configuration. */
+    /** Returns the ring id of the last regular configuration. */
     RingId ring() {
         ConfigurationChange configuration = regular;
         return configuration == null ? RingId.NONE : configuration.ringId();
@@ -70,6 +73,7 @@ final class Processor {
 
     @Override
     public String toString() {
-        return "node " + Integer.toUnsignedString(nodeId()) + (incarnation > 1 ? " (life " + incarnation + ")" : "");
+        return "node " + Integer.toUnsignedString(nodeId())
+                + (incarnation > 1 ? " (incarnation " + incarnation + ")" : "");
     }
 }

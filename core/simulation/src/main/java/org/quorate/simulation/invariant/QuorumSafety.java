@@ -16,28 +16,32 @@ import org.quorate.services.Services;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
- * Quorum safety (spec 30 §4): two components without a common member are never both quorate. A node counts as quorate in the
- * component it last heard of, so that one which has not noticed a partition yet is not counted against those who have: their
- * components overlap. Where they need not, because a tie breaker made half of a ring quorate, one that has not noticed is not counted
- * once another member of its component has been quorate without it in a later ring. Nobody is quorate before there is a ring.
+ * Checks quorum safety (spec 30 §4): two partitions without a common member are never both quorate. A node counts as
+ * quorate in the membership that it last installed. A node that has not noticed a partition yet is therefore not
+ * counted against those that have, because their memberships overlap. They need not overlap if a tie breaker made half
+ * of a ring quorate. In that case, a node that has not noticed is ignored once another of its members has been quorate
+ * without it in a later ring. No node is quorate before there is a ring.
  *
- * <p>Not promised, and then not checked, with options that trade it away, each by its documentation:
+ * <p>The following give up this guarantee, as their documentation says, and are not checked:
  *
  * <ul>
  *   <li>{@code two_node}: after a partition both nodes stay quorate and fencing decides;
- *   <li>{@code last_man_standing}, {@code allow_downscale} and {@code expected_votes}, but only for a component whose quorum they have
- *       lowered to half of the configured votes or less;
- *   <li>{@code auto_tie_breaker} with a list of nodes while {@code wait_for_all} is off: the operator says who is right;
- *   <li>a quorum device with {@code handover: off}, with the algorithm {@code test}, or with {@code lms} and {@code wait_for_all};
+ *   <li>{@code last_man_standing}, {@code allow_downscale} and {@code expected_votes}, but only for a partition whose
+ *       quorum they have lowered to half of the configured votes or less;
+ *   <li>{@code auto_tie_breaker} with a list of nodes while {@code wait_for_all} is off: the operator decides which
+ *       side wins;
+ *   <li>a quorum device with {@code handover: off}, with the algorithm {@code test}, or with {@code lms} and
+ *       {@code wait_for_all};
  *   <li>no quorum provider: every node is always quorate;
- *   <li>an operator who lowers the expected votes by hand: the ring he does it in is not compared with others, the next ones are.
+ *   <li>an operator who lowers the expected votes manually: the ring in which that happens is not compared with others,
+ *       but later rings are.
  * </ul>
  */
 final class QuorumSafety extends Invariant {
     private record Component(RingId ring, Set<Integer> members) {}
 
     private final Map<Processor, Component> quorate = new HashMap<>();
-    /** In which each node was quorate last, whether it still is or not. */
+    /** The membership in which each node was last quorate, whether or not it still is. */
     private final Map<Integer, Component> lastQuorate = new HashMap<>();
 
     private final Set<RingId> setByHand = new HashSet<>();
@@ -45,7 +49,7 @@ final class QuorumSafety extends Invariant {
 
     @Override
     void onStart(Processor process) {
-        // asked when the first quorum event comes, when the node has its map
+        // The options are read at the first quorum event, when the node has its cmap.
         quorate.remove(process);
     }
 
@@ -83,7 +87,10 @@ final class QuorumSafety extends Invariant {
         }
     }
 
-    /** Whether somebody of its component has left it for a quorate one, which it does not know yet. */
+    /**
+     * Returns whether another member has moved on to a later quorate ring without this process, which has not noticed
+     * yet.
+     */
     private boolean hasBeenLeftBehind(Processor process, Component component) {
         return component.members.stream()
                 .map(lastQuorate::get)
@@ -92,7 +99,10 @@ final class QuorumSafety extends Invariant {
                         && !later.members.contains(process.nodeId()));
     }
 
-    /** A device's vote runs out by time. A node that is not scheduled, or whose ring carries no message, does nothing until it has counted again. */
+    /**
+     * Returns whether the process is excused because of its QDevice, whose vote expires with time. A node that is not
+     * scheduled, or whose ring carries no messages, does nothing until it has recounted the votes.
+     */
     private static boolean awaitsDevice(Processor process) {
         Services services = process.node().node().services();
         VotequorumInfo info = Objects.requireNonNull(services.votequorum().getInfo(0));
@@ -109,7 +119,10 @@ final class QuorumSafety extends Invariant {
         quorate.remove(process);
     }
 
-    /** Whether the process has options that guarantee a single quorum, and a quorum that neither they nor an operator have lowered. */
+    /**
+     * Returns whether the process has options that guarantee a single quorum, and a quorum that neither they nor an
+     * operator have lowered.
+     */
     static boolean isPromisedNow(Processor process) {
         return isPromisedBy(process.node().cmap()) && !isLowered(process);
     }

@@ -6,8 +6,9 @@ import org.quorate.base.RingId;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Ring ids grow (Totem, section 5.1; spec 20 §6): each ring a node installs has a greater sequence than all before it, over crashes
- * and restarts too, and is durable when it is installed. A node whose state directory was lost begins anew; that is the exception.
+ * Checks that ring ids increase (Totem, section 5.1; spec 20 §6). Each ring that a node installs has a higher sequence
+ * than all earlier ones, even across crashes and restarts, and that sequence is durable when the ring is installed. The
+ * exception is a node whose state directory was lost, which starts over.
  */
 final class RingIdMonotonicity extends Invariant {
     private final Map<Integer, RingId> last = new HashMap<>();

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.quorate.totem.ConfigurationChange;
 
-/** Self delivery (EVS 3): a process delivers every packet it sent before it enters another regular configuration, unless it fails. */
+/**
+ * Checks self delivery (EVS 3). Unless it fails, a process delivers every packet that it has sent before it enters
+ * another regular configuration.
+ */
 final class SelfDelivery extends Invariant {
     private final Map<Processor, ArrayDeque<Packet>> owed = new HashMap<>();
     private final Map<Processor, Integer> newest = new HashMap<>();

@@ -2,7 +2,7 @@ package org.quorate.simulation.invariant;
 
 import java.util.Arrays;
 
-/** What was sent under each number of one ring, 1 and up. */
+/** Records the packet that was sent under each sequence number of one ring, starting at 1. */
 final class SentPackets {
     private long[] fingerprints = new long[64];
     private int[] originators = new int[64];

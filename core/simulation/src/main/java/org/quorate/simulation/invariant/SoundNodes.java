@@ -3,15 +3,16 @@ package org.quorate.simulation.invariant;
 import org.quorate.simulation.SimulatedDisk;
 
 /**
- * No node ends by itself: a broken invariant inside a node ends it (docs/internals/architecture.md, Errors), and nothing in a simulated world
- * is a reason for it but a disk that refuses to keep the node's state (spec 50 §2.1) and an orderly stop.
+ * Checks that no node exits unexpectedly. A node exits when one of its internal invariants is broken
+ * (docs/internals/architecture.md, Errors). In a simulation, the only valid reasons to exit are a clean shutdown and a
+ * disk that fails to store the node's state (spec 50 §2.1).
  */
 final class SoundNodes extends Invariant {
     @Override
     void onExit(Processor process, int status, String where) {
         boolean isDiskBroken = process.node().disk().fault() == SimulatedDisk.Fault.FAILING;
         if (status != 0 && !isDiskBroken) {
-            violated(process + " ends with status " + status + (where.isEmpty() ? "" : " at " + where)
+            violated(process + " exits with status " + status + (where.isEmpty() ? "" : " at " + where)
                     + "; run it again with 'log' to see why");
         }
     }

@@ -3,8 +3,9 @@ package org.quorate.simulation.invariant;
 import org.quorate.engine.NodeEvent;
 
 /**
- * A node says that its services agree of the ring it is in (spec 30 §2.6): not of the one being formed, whose recovery may bring the
- * last message the services waited for, and not between a transitional configuration and the regular one after it.
+ * Checks that a node reports its services as synchronised only for the ring that it is in (spec 30 §2.6). It must not
+ * do so for the ring that is being formed, whose recovery may bring the last message that the services were waiting
+ * for. Nor may it do so between a transitional configuration and the following regular one.
  */
 final class SynchronizedRing extends Invariant {
     @Override

@@ -7,11 +7,14 @@ import org.quorate.base.RingId;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * One token a ring (Totem, section 4; spec 20 §5.1): each token number is sent by one process, and each time with the same
- * content, so that at most one process may number messages at a time.
+ * Checks that each ring has only one token (Totem, section 4; spec 20 §5.1). Each token sequence number is sent by one
+ * process, always with the same content, so at most one process can number messages at a time.
  */
 final class TokenUniqueness extends Invariant {
-    /** A token is sent again while its successor is not seen, so only the youngest can come up. */
+    /**
+     * How many tokens are remembered. A token is retransmitted only until its successor is seen, so only recent ones
+     * can recur.
+     */
     private static final int REMEMBERED = 1024;
 
     private record Sent(Processor process, long fingerprint) {}

@@ -5,8 +5,9 @@ import java.util.Map;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Totally ordered delivery (EVS 6; spec 20 §5.5): a process delivers the packets of a ring in the order of their numbers, which all
- * share; in the regular configuration without a gap, in the transitional one gaps may be left by members that are gone.
+ * Checks totally ordered delivery (EVS 6; spec 20 §5.5). A process delivers the packets of a ring in the order of their
+ * sequence numbers, which all processes share. There are no gaps in the regular configuration. In the transitional one,
+ * members that have left may leave gaps.
  */
 final class TotalOrder extends Invariant {
     private final Map<Processor, Integer> last = new HashMap<>();

@@ -12,8 +12,8 @@ import org.quorate.base.RingId;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Transitional configurations (EVS, section 3; spec 20 §5.6): the members of one come from the same regular configuration and go to
- * the same next one; the process is one of them, and all of them see the same set.
+ * Checks transitional configurations (EVS, section 3; spec 20 §5.6). The members of one come from the same regular
+ * configuration and move to the same next one. The process itself is a member, and all members see the same set.
  */
 final class TransitionalSets extends Invariant {
     private record Passage(Processor process, RingId from, int[] together) {}

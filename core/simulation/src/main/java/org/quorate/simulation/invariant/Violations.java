@@ -3,7 +3,7 @@ package org.quorate.simulation.invariant;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 
-/** The first violation of a run; later ones follow from it. */
+/** Holds the first violation of a run. Later ones are consequences of it. */
 final class Violations {
     private @Nullable InvariantViolation first;
 

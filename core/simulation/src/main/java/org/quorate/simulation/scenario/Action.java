@@ -12,24 +12,24 @@ import org.quorate.simulation.device.QuorumDevices;
 import org.quorate.simulation.files.SimulatedFileSystem;
 
 /**
- * One thing that happens to the cluster. Acting on a node that cannot be acted on, such as killing one that does not run, does
- * nothing, so that a script stays valid when others of its lines are taken away.
+ * One event that a scenario applies to the cluster. An action that does not apply, such as killing a node that is not
+ * running, does nothing. A script therefore stays valid when some of its lines are removed.
  */
 public sealed interface Action {
     void apply(ScenarioRun run);
 
-    /** As a script has it; the parser reads it back to an equal action. */
+    /** Returns the action in script syntax, which the parser reads back as an equal action. */
     String text();
 
     // ---- the network
 
-    /** The faults of some paths change. */
+    /** Changes the faults of some network paths. */
     sealed interface OnPaths extends Action {
         Paths paths();
 
         PathFaults change(PathFaults faults);
 
-        /** The script's words before the paths. */
+        /** Returns the part of the script line that precedes the paths. */
         String what();
 
         @Override
@@ -43,7 +43,9 @@ public sealed interface Action {
         }
     }
 
-    /** Nodes of one group reach each other, nobody else; nodes in no group are alone. */
+    /**
+     * Partitions the network, so that only nodes of the same group reach each other. A node in no group is isolated.
+     */
     record Partition(List<List<Integer>> groups) implements Action {
         public Partition {
             groups = groups.stream().map(List::copyOf).toList();
@@ -63,7 +65,7 @@ public sealed interface Action {
         }
     }
 
-    /** All cuts are taken away; other faults stay. */
+    /** Reconnects all cut paths. Other faults remain. */
     record Heal() implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -76,7 +78,7 @@ public sealed interface Action {
         }
     }
 
-    /** Nothing passes on some paths, or something again. */
+    /** Cuts some paths, or reconnects them. */
     record Cut(boolean cut, Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -89,7 +91,7 @@ public sealed interface Action {
         }
     }
 
-    /** All faults of some paths but cuts are taken away. */
+    /** Removes all faults from some paths, except for cuts. */
     record Calm(Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -102,7 +104,7 @@ public sealed interface Action {
         }
     }
 
-    /** Datagrams get lost, one by one. */
+    /** Drops individual datagrams at random. */
     record Loss(double probability, Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -115,7 +117,7 @@ public sealed interface Action {
         }
     }
 
-    /** Datagrams get lost, up to so many in a row. */
+    /** Drops datagrams in bursts of up to the given length. */
     record Bursts(double probability, int datagrams, Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -128,7 +130,7 @@ public sealed interface Action {
         }
     }
 
-    /** Datagrams take so long, give or take. */
+    /** Delays datagrams by the given time, plus or minus the jitter. */
     record Latency(long nanos, long jitterNanos, Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -142,7 +144,7 @@ public sealed interface Action {
         }
     }
 
-    /** Datagrams arrive twice. */
+    /** Duplicates datagrams. */
     record Duplication(double probability, Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -155,7 +157,7 @@ public sealed interface Action {
         }
     }
 
-    /** Single datagrams are held back. */
+    /** Holds back individual datagrams, so that they arrive out of order. */
     record Reordering(double probability, long nanos, Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -168,7 +170,7 @@ public sealed interface Action {
         }
     }
 
-    /** Bits flip. */
+    /** Flips bits in datagrams. */
     record Corruption(double probability, Paths paths) implements OnPaths {
         @Override
         public PathFaults change(PathFaults faults) {
@@ -181,7 +183,7 @@ public sealed interface Action {
         }
     }
 
-    /** The largest IP packet a link's network carries, in bytes. */
+    /** Sets the size of the largest IP packet that a link's network carries, in bytes. */
     record Mtu(int bytes, int link) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -196,24 +198,27 @@ public sealed interface Action {
 
     // ---- the machines
 
-    /** What can be done to a node with nothing but its number. */
+    /** The actions on a node that need no argument other than its id. */
     enum NodeVerb {
         /** The machine loses power. */
         KILL,
-        /** The process dies. Its machine goes on, sends the exit notice, and refuses what comes for the process. */
+        /**
+         * The process dies. Its machine keeps running, sends the exit notice, and answers datagrams for the process
+         * with "port unreachable".
+         */
         CRASH,
-        /** As {@link #CRASH}, but the exit watcher dies, too, so no notice is sent. */
+        /** The process dies as with {@link #CRASH}, but the exit watcher dies too, so no notice is sent. */
         KILLALL,
-        /** The exit notice of its last dead process is sent now: late, or as a replay. */
+        /** The exit notice of the node's last dead process is sent now, either late or as a replay. */
         ANNOUNCE,
-        /** The process starts, with what is on the disk. */
+        /** The process starts with the state that is on the disk. */
         START,
-        /** The process is stopped in good order. */
+        /** The process shuts down cleanly. */
         LEAVE,
         /** The process is not scheduled. */
         PAUSE,
         RESUME,
-        /** Its addresses are taken away: what it sends is refused, nothing reaches it. */
+        /** The machine's addresses are removed, so it can neither send nor receive. */
         IFDOWN,
         IFUP;
 
@@ -222,7 +227,7 @@ public sealed interface Action {
         }
     }
 
-    /** Something happens to a machine or its process. */
+    /** Applies an action to a machine or its process. */
     record OfNode(NodeVerb verb, int nodeId) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -271,7 +276,7 @@ public sealed interface Action {
         }
     }
 
-    /** A node's firewall rejects incoming datagrams for so long, and outgoing ones if asked to. */
+    /** Makes a node's firewall reject incoming datagrams for the given time, and optionally outgoing ones. */
     record Reject(int nodeId, long nanos, boolean outgoing) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -284,7 +289,7 @@ public sealed interface Action {
         }
     }
 
-    /** Each input takes the node's processor so long. */
+    /** Makes each input occupy the node's CPU for the given time. */
     record SlowCpu(int nodeId, long nanosPerInput) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -297,7 +302,7 @@ public sealed interface Action {
         }
     }
 
-    /** A node's clock is too fast, or with a negative number too slow, in µs a second. */
+    /** Makes a node's clock gain the given number of µs per second. A negative number makes it slow. */
     record ClockDrift(int nodeId, int ppm) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -310,17 +315,17 @@ public sealed interface Action {
         }
     }
 
-    /** What can be done to a disk at once. */
+    /** The immediate changes to a node's state directory. */
     enum DiskVerb {
-        /** Its files are gone. */
+        /** The files are deleted. */
         LOST,
-        /** A backup is made. */
+        /** A backup is taken. */
         BACKUP,
-        /** The backup is put back. */
+        /** The backup is restored. */
         RESTORED
     }
 
-    /** The state directory changes at once; takes effect when the node starts again. */
+    /** Changes a node's state directory immediately. The change takes effect when the node is started again. */
     record DiskChange(int nodeId, DiskVerb verb) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -328,7 +333,7 @@ public sealed interface Action {
             if (verb == DiskVerb.BACKUP) {
                 node.snapshotDisk();
             } else if (!node.isRunning()) {
-                // a running process would not notice, and would write its state over it
+                // A running process would not notice the change, and would overwrite it with its own state.
                 if (verb == DiskVerb.LOST) {
                     node.loseDisk();
                 } else {
@@ -343,7 +348,7 @@ public sealed interface Action {
         }
     }
 
-    /** Writes of a node's state go wrong from now on, or right again. */
+    /** Makes the writes of a node's state fail from now on, or work again. */
     record DiskFault(int nodeId, SimulatedDisk.Fault fault) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -358,7 +363,7 @@ public sealed interface Action {
 
     // ---- hostile and stale peers
 
-    /** Somebody in the network keeps all datagrams of the next time. */
+    /** Captures all datagrams for the given time, as an eavesdropper could. */
     record Capture(long nanos) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -371,7 +376,7 @@ public sealed interface Action {
         }
     }
 
-    /** The captured datagrams are sent a second time, in the same rhythm. */
+    /** Sends the captured datagrams again, with their original timing. */
     record Replay() implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -384,7 +389,10 @@ public sealed interface Action {
         }
     }
 
-    /** In the place of a node that does not run stands somebody with the key, and lies, until the node starts. */
+    /**
+     * Replaces a stopped node with an impostor that has the authkey and sends malformed packets, until the node is
+     * started.
+     */
     record Impersonate(int nodeId, Lie lie) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -399,14 +407,14 @@ public sealed interface Action {
 
     // ---- clients and operators
 
-    /** What a client of the traffic does. */
+    /** The actions of a test client. */
     enum ClientVerb {
         JOINS,
         LEAVES,
         DIES
     }
 
-    /** A cpg client of a node joins its group, leaves it, or its process dies. */
+    /** Makes a cpg client of a node join its group or leave it, or kills the client's process. */
     record OfClient(int nodeId, int client, ClientVerb verb) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -427,15 +435,15 @@ public sealed interface Action {
         }
     }
 
-    /** What happens to a file system. */
+    /** The actions on a node's file system. */
     enum FilesVerb {
-        /** SIGKILL of its process. */
+        /** Its process gets SIGKILL. */
         KILLED,
         STARTED,
-        /** SIGSTOP of its process. */
+        /** Its process gets SIGSTOP. */
         PAUSED,
         RESUMED,
-        /** Its disk refuses every write. */
+        /** Every write to its disk fails. */
         FAILING,
         SOUND,
         /** Its process is restarted as one without a commit log, like pmxcfs, which makes its group a mixed one. */
@@ -444,7 +452,7 @@ public sealed interface Action {
         UPGRADED
     }
 
-    /** Something happens to the cluster file system of a node, or to its process. */
+    /** Applies an action to the cluster file system of a node, or to its process. */
     record OfFiles(int nodeId, FilesVerb verb) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -470,7 +478,7 @@ public sealed interface Action {
         }
     }
 
-    /** One of {@link DeviceActions}. */
+    /** An action on a QDevice or a qnetd server; see {@link DeviceActions}. */
     non-sealed interface OfDevices extends Action {
         void applyTo(QuorumDevices devices);
 
@@ -480,7 +488,7 @@ public sealed interface Action {
         }
     }
 
-    /** An operator sets the expected votes by hand, as {@code corosync-quorumtool -e} does. */
+    /** Sets the expected votes manually, as {@code corosync-quorumtool -e} does. */
     record ExpectedVotes(int votes, int nodeId) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -490,7 +498,7 @@ public sealed interface Action {
                         running.setExpectedVotes(run.cluster().node(nodeId).clockNanos(), votes);
                 run.note(
                         nodeId,
-                        "expected votes set to " + votes + " by hand"
+                        "expected votes manually set to " + votes
                                 + (status == StatusCode.OK ? "" : ": refused, " + status));
             });
         }
@@ -501,7 +509,10 @@ public sealed interface Action {
         }
     }
 
-    /** All machines get a new key, and where there was none encryption; then an operator asks a node to let all reload. */
+    /**
+     * Gives all machines a new authkey, enables encryption if it was off, and then asks one node to make all nodes
+     * reload.
+     */
     record Rekey(int nodeId) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -515,7 +526,7 @@ public sealed interface Action {
         }
     }
 
-    /** The clients send more or less from now on. */
+    /** Changes how much the clients send from now on. */
     record ChangeTraffic(Traffic traffic) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -528,7 +539,7 @@ public sealed interface Action {
         }
     }
 
-    /** The script demands something; the run fails if it does not hold. */
+    /** Asserts a condition. The run fails if it does not hold. */
     record Check(Condition condition) implements Action {
         @Override
         public void apply(ScenarioRun run) {
@@ -541,7 +552,7 @@ public sealed interface Action {
         }
     }
 
-    /** Everything is repaired: no faults, all nodes run. From then on the cluster has to become one ring in bounded time. */
+    /** Removes all faults and starts all nodes. From then on, the cluster must form one ring within a bounded time. */
     record Repair() implements Action {
         @Override
         public void apply(ScenarioRun run) {

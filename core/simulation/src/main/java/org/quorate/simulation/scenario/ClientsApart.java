@@ -14,7 +14,10 @@ import org.quorate.simulation.files.FileSystems;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.wire.MembJoin;
 
-/** Shows what comes to clients of file systems to these, what comes to other clients to the other observers, and the rest to all. */
+/**
+ * Routes the events of a run. Events of a cpg client go only to its owner: the file systems, the QDevices or the other
+ * observers. Events of a node go to all that need them.
+ */
 final class ClientsApart implements Observer {
     private final Observer others;
     private @Nullable FileSystems files;
@@ -24,7 +27,7 @@ final class ClientsApart implements Observer {
         this.others = others;
     }
 
-    /** From now on there are file systems, or none. */
+    /** Sets the file systems, if there are any, and the observer of the QDevices. */
     void show(@Nullable FileSystems all, Observer ofDevices) {
         devices = ofDevices;
         files = all;

@@ -7,20 +7,20 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.engine.QuorumView;
 import org.quorate.simulation.SimulatedNode;
 
-/** What a script demands of the cluster at an instant. */
+/** A condition that a script asserts about the cluster at an instant. */
 public sealed interface Condition {
-    /** Why it does not hold, as a clause; {@code null} if it does. */
+    /** Returns a clause that says why the condition does not hold, or {@code null} if it holds. */
     @Nullable
     String failure(ScenarioRun run);
 
-    /** As a script has it. */
+    /** Returns the condition in script syntax. */
     String text();
 
-    /** One that each of some running nodes has to meet. */
+    /** A condition that each of the listed nodes must meet. They must all be running. */
     sealed interface OnNodes extends Condition {
         List<Integer> nodeIds();
 
-        /** As {@link #failure}, of one node. */
+        /** Evaluates the condition for one node, with the same result as {@link #failure}. */
         @Nullable
         String failure(SimulatedNode node, QuorumView status);
 
@@ -28,7 +28,8 @@ public sealed interface Condition {
         default @Nullable String failure(ScenarioRun run) {
             for (int id : nodeIds()) {
                 SimulatedNode node = run.cluster().node(id);
-                String failure = node.isRunning() ? failure(node, node.node().quorumStatus()) : node + " does not run";
+                String failure =
+                        node.isRunning() ? failure(node, node.node().quorumStatus()) : node + " is not running";
                 if (failure != null) {
                     return failure;
                 }
@@ -41,7 +42,7 @@ public sealed interface Condition {
         return status.members().stream().map(QuorumView.Voter::nodeId).toList();
     }
 
-    /** The nodes are in one installed ring, nobody else is with them. */
+    /** Asserts that the nodes have installed a ring that consists of exactly these nodes. */
     record Together(List<Integer> nodeIds) implements OnNodes {
         public Together {
             nodeIds = List.copyOf(nodeIds);
@@ -61,7 +62,7 @@ public sealed interface Condition {
         }
     }
 
-    /** Each of the nodes is quorate, or is not. */
+    /** Asserts that each of the nodes is quorate, or that none is. */
     record Quorate(boolean expected, List<Integer> nodeIds) implements OnNodes {
         public Quorate {
             nodeIds = List.copyOf(nodeIds);
@@ -81,7 +82,7 @@ public sealed interface Condition {
         }
     }
 
-    /** None of the nodes has installed another ring since then. */
+    /** Asserts that none of the nodes has installed another ring since the given time. */
     record Unchanged(long sinceNanos, List<Integer> nodeIds) implements Condition {
         public Unchanged {
             nodeIds = List.copyOf(nodeIds);
@@ -98,13 +99,16 @@ public sealed interface Condition {
         }
     }
 
-    /** The file system of a node has told those who had waited too long that it waits for another node's. */
+    /**
+     * Asserts that a node's file system has reported timing out its callers while waiting for another node's file
+     * system.
+     */
     record Silent(int silent, int nodeId) implements Condition {
         @Override
         public @Nullable String failure(ScenarioRun run) {
             return run.isNamedSilent(silent, nodeId)
                     ? null
-                    : "the file system of node " + nodeId + " has not named that of node " + silent;
+                    : "the file system of node " + nodeId + " has not reported waiting for node " + silent;
         }
 
         @Override
@@ -113,17 +117,17 @@ public sealed interface Condition {
         }
     }
 
-    /** A counter of a node's statistics is greater than that. */
+    /** Asserts that a counter in a node's statistics exceeds the given value. */
     record Counted(String key, int nodeId, long above) implements Condition {
         @Override
         public @Nullable String failure(ScenarioRun run) {
             SimulatedNode node = run.cluster().node(nodeId);
             if (!node.isRunning()) {
-                return node + " does not run";
+                return node + " is not running";
             }
             CmapValue value = node.node().stats(key).get(key);
             if (value == null) {
-                return node + " counts no " + key;
+                return node + " has no counter " + key;
             }
             return value.asLong() > above ? null : key + " of " + node + " is " + value.asLong();
         }

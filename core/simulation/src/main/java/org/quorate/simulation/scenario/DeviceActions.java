@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.simulation.device.ProcessFate;
 import org.quorate.simulation.device.QuorumDevices;
 
-/** What happens to quorum devices and their servers, and how a script says it. */
+/** The actions on QDevices and qnetd servers, and their script syntax. */
 final class DeviceActions {
     private DeviceActions() {}
 

@@ -1,6 +1,6 @@
 package org.quorate.simulation.scenario;
 
-/** The cluster kept its promises, but what a script demands with {@code check} did not hold. */
+/** Signals that a {@code check} line of a script did not hold, although no invariant was violated. */
 public final class FailedCheck extends AssertionError {
     private static final long serialVersionUID = 1L;
 

@@ -4,18 +4,18 @@ import java.util.List;
 import org.quorate.base.RandomSource;
 
 /**
- * Adds to a random scenario what looks like a crash and is none, or comes too late: firewalls that reject, and exit notices that are withheld
- * or replayed. It draws from a source of its own, so that the other faults of a seed stay what they are.
+ * Adds false or late crash signals to a random scenario: firewalls that reject datagrams, and exit notices that are
+ * withheld or replayed. It has its own random source, so that it does not change the other faults of a seed.
  */
 final class FalseCrashSigns {
     private static final long MS = 1_000_000;
 
-    /** Less than the shortest gap between two faults. */
+    /** The maximum delay of an added step. It is less than the shortest gap between two faults. */
     private static final int MOST_DELAY_MILLIS = 400;
 
     private FalseCrashSigns() {}
 
-    /** May withhold the exit notice of the last step, and may add one step shortly after it. */
+    /** Randomly withholds the exit notice of the last step, and randomly adds one step shortly after it. */
     static void follow(List<Step> steps, Setup setup, FaultProfile profile) {
         Step last = steps.getLast();
         RandomSource random = RandomSource.seeded(setup.seed() ^ last.atNanos());

@@ -1,16 +1,16 @@
 package org.quorate.simulation.scenario;
 
-/** Which kinds of faults a random scenario has. */
+/** The kinds of faults that a random scenario injects. */
 public enum FaultProfile {
-    /** Nothing goes wrong. */
+    /** No faults. */
     NONE(false, false, false, false),
-    /** Loss, bursts, delay, reordering, duplication, corruption, cuts, partitions, MTU changes. */
+    /** Network faults: loss, bursts, delay, reordering, duplication, corruption, cuts, partitions and MTU changes. */
     NETWORK(true, false, false, false),
-    /** Crashes, restarts, pauses, orderly stops, slow processors, wrong clocks. */
+    /** Node faults: crashes, restarts, pauses, clean shutdowns, slow CPUs and clock drift. */
     NODES(false, true, false, false),
-    /** Those of network and nodes, and disks that lose, tear or refuse what is written. */
+    /** Network and node faults, plus disks that lose, tear or reject writes. */
     ALL(true, true, true, false),
-    /** All of these, on nodes with cluster file systems, and kills, pauses and full disks of these. */
+    /** All of the above on nodes with cluster file systems, plus kills, pauses and full disks of those file systems. */
     FILES(true, true, true, true);
 
     private final boolean network;

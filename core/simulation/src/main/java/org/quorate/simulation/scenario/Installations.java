@@ -9,11 +9,11 @@ import org.quorate.simulation.Observer;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.totem.ConfigurationChange;
 
-/** When which node installed its ring. */
+/** Records when each node last installed a ring. */
 final class Installations implements Observer {
     private record Installation(RingId ring, long atNanos) {}
 
-    /** The time of the run, in ns. */
+    /** Provides the virtual time of the run, in ns. */
     @FunctionalInterface
     interface Time {
         long nowNanos();
@@ -38,7 +38,7 @@ final class Installations implements Observer {
         last.remove(node.nodeId());
     }
 
-    /** Which of the nodes installed a ring after that time; {@code null} if none did. */
+    /** Describes one of the nodes that installed a ring after the given time. Returns {@code null} if none did. */
     @Nullable
     String after(long nanos, List<Integer> nodeIds) {
         for (Map.Entry<Integer, Installation> entry : last.entrySet()) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads one line of a script word by word; knows where it is, for errors. */
+/** Reads one line of a script word by word, and tracks the position for error messages. */
 final class LineReader {
     private static final Pattern DURATION = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|min|m|h)");
     private static final Pattern PERCENT = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)%");
@@ -41,7 +41,7 @@ final class LineReader {
         return new ScenarioSyntaxException(line, position + 1, message);
     }
 
-    /** The next word without consuming it; empty at the end. */
+    /** Returns the next word without consuming it, or an empty string at the end of the line. */
     String peek() {
         skipBlanks();
         int end = at;
@@ -92,7 +92,7 @@ final class LineReader {
         return rest;
     }
 
-    /** A whole number within bounds. */
+    /** Reads an integer within the given bounds. */
     int number(String what, int least, int most) throws ScenarioSyntaxException {
         skipBlanks();
         int start = at;
@@ -106,7 +106,7 @@ final class LineReader {
                 return value;
             }
         } catch (NumberFormatException noNumber) {
-            // said below
+            // The error is reported below.
         }
         throw errorAt(position, "expected " + what + ", " + least + ".." + most + ", found '" + word + "'");
     }
@@ -122,7 +122,7 @@ final class LineReader {
         }
     }
 
-    /** In ns. */
+    /** Reads a duration and returns it in ns. */
     long duration(String what) throws ScenarioSyntaxException {
         skipBlanks();
         int start = at;
@@ -149,7 +149,7 @@ final class LineReader {
         return Math.round(nanos);
     }
 
-    /** Time and, after ± or +-, how much it varies; both in ns. */
+    /** Reads a duration with an optional jitter after ± or +-, and returns both in ns. */
     long[] durationWithJitter(String what) throws ScenarioSyntaxException {
         skipBlanks();
         int start = at;
@@ -183,7 +183,7 @@ final class LineReader {
         return value;
     }
 
-    /** Parts per million, with its unit. */
+    /** Reads a clock drift in parts per million, including the unit {@code ppm}. */
     int ppm() throws ScenarioSyntaxException {
         skipBlanks();
         int start = at;
@@ -194,7 +194,7 @@ final class LineReader {
         return numberAt(start, word.substring(0, word.length() - 3), "a clock drift in ppm", -500_000, 500_000);
     }
 
-    /** Node numbers with commas between them, groups of them with bars. */
+    /** Reads groups of node ids. Commas separate the ids, and vertical bars separate the groups. */
     List<List<Integer>> groups(NodeNumbers nodes) throws ScenarioSyntaxException {
         List<List<Integer>> groups = new ArrayList<>();
         List<Integer> group = new ArrayList<>();
@@ -207,7 +207,7 @@ final class LineReader {
             }
             int id = nodes.check(this, start, text.substring(start, at));
             if (seen.contains(id)) {
-                throw errorAt(start, "node " + id + " is in two places");
+                throw errorAt(start, "node " + id + " is listed twice");
             }
             seen.add(id);
             group.add(id);
@@ -226,7 +226,7 @@ final class LineReader {
         }
     }
 
-    /** Node numbers with commas between them. */
+    /** Reads a comma-separated list of node ids. */
     List<Integer> nodes(NodeNumbers nodes) throws ScenarioSyntaxException {
         skipBlanks();
         int start = at;
@@ -243,7 +243,7 @@ final class LineReader {
         return nodes.check(this, start, word("a node"));
     }
 
-    /** The nodes there are. */
+    /** The ids of the nodes that exist in the cluster. */
     record NodeNumbers(List<Integer> ids) {
         private int check(LineReader reader, int position, String word) throws ScenarioSyntaxException {
             try {
@@ -252,7 +252,7 @@ final class LineReader {
                     return id;
                 }
             } catch (NumberFormatException noNumber) {
-                // said below
+                // The error is reported below.
             }
             String known = ids.size() > 12
                     ? ids.getFirst() + ".." + ids.getLast()
@@ -265,7 +265,7 @@ final class LineReader {
         }
     }
 
-    /** One of some words. */
+    /** Reads the keyword of an enum constant. */
     <E extends Enum<E>> E choice(Class<E> type, String what) throws ScenarioSyntaxException {
         skipBlanks();
         int start = at;

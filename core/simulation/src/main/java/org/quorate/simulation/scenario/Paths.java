@@ -3,20 +3,20 @@ package org.quorate.simulation.scenario;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 
 /**
- * Which paths of the network an action is about.
+ * Selects the network paths that an action applies to.
  *
- * @param from sending node, {@link #ANY} for all
- * @param to receiving node, {@link #ANY} for all
- * @param bothWays also the opposite direction
- * @param link 0..7, {@link #ANY} for all
+ * @param from the sending node, or {@link #ANY} for all
+ * @param to the receiving node, or {@link #ANY} for all
+ * @param bothWays whether the opposite direction is included
+ * @param link the link (0..7), or {@link #ANY} for all
  */
 public record Paths(int from, int to, boolean bothWays, int link) {
-    /** No node and no link has this number. */
+    /** The wildcard, which is not the number of any node or link. */
     public static final int ANY = -1;
 
     public static final Paths ALL = new Paths(ANY, ANY, false, ANY);
 
-    /** Chooses them in a cluster. */
+    /** Returns the selection in the form that the cluster takes. */
     public PathSelection selection() {
         return (sender, receiver, onLink) -> (link == ANY || link == onLink)
                 && (isOneWay(sender, receiver) || (bothWays && isOneWay(receiver, sender)));
@@ -26,7 +26,7 @@ public record Paths(int from, int to, boolean bothWays, int link) {
         return (from == ANY || from == sender) && (to == ANY || to == receiver);
     }
 
-    /** As scripts have it, with a blank in front; empty for all paths. */
+    /** Returns the paths in script syntax with a leading space, or an empty string for all paths. */
     String text() {
         StringBuilder text = new StringBuilder();
         if (bothWays) {

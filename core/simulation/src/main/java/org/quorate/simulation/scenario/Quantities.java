@@ -2,7 +2,7 @@ package org.quorate.simulation.scenario;
 
 import java.util.Locale;
 
-/** Times and probabilities as scripts write them. */
+/** Formats durations and probabilities in script syntax. */
 final class Quantities {
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
@@ -10,7 +10,7 @@ final class Quantities {
 
     private Quantities() {}
 
-    /** The shortest exact text, for example {@code 1500ms}, {@code 2s}. */
+    /** Returns the shortest exact text for a duration, for example {@code 1500ms} or {@code 2s}. */
     static String duration(long nanos) {
         if (nanos % SECOND == 0) {
             return nanos / SECOND + "s";

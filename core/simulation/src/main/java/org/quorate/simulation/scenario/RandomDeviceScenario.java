@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 import org.quorate.base.RandomSource;
 import org.quorate.simulation.device.ProcessFate;
 
-/** Draws a cluster with a quorum device, and faults that keep it split for long, since only then the device matters. */
+/**
+ * Generates a random cluster with a QDevice, and faults that keep it partitioned for a long time, because only then
+ * does the QDevice matter.
+ */
 public final class RandomDeviceScenario {
     private static final long MS = 1_000_000;
     private static final int FAULTS = 16;
@@ -25,7 +28,7 @@ public final class RandomDeviceScenario {
         servers = oneOf(List.of(1, 1, 2));
     }
 
-    /** Only with options that promise one quorate partition. */
+    /** Generates the scenario of a seed. It uses only options that guarantee a single quorate partition. */
     public static Scenario of(long seed) {
         RandomDeviceScenario drawn = new RandomDeviceScenario(seed);
         Setup setup = RandomScenario.withDetectionOfSeed(drawn.setup());
@@ -104,7 +107,7 @@ public final class RandomDeviceScenario {
         steps.add(new Step((atMillis + 3L * span()) * MS, cure));
     }
 
-    /** Two or more. */
+    /** Splits the nodes randomly into two or more groups. */
     private List<List<Integer>> groups() {
         List<Integer> left = IntStream.rangeClosed(1, nodes).boxed().collect(Collectors.toCollection(ArrayList::new));
         List<List<Integer>> groups = new ArrayList<>();
@@ -118,7 +121,7 @@ public final class RandomDeviceScenario {
         return groups;
     }
 
-    /** In ms: within a message's way, a timeout or a handover. */
+    /** Returns a random duration in ms, on the scale of a message's transit time, a timeout or a handover. */
     private int span() {
         return 1 + random.nextInt(oneOf(List.of(200, 3_000, 6_000, 12_000)));
     }

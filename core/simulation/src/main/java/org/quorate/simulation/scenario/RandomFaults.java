@@ -3,29 +3,30 @@ package org.quorate.simulation.scenario;
 import org.quorate.simulation.SimulatedCluster;
 
 /**
- * A run of traffic under faults that one seed decides: of the network, of machines, their clocks and disks, of clients; then
- * everything is repaired and the cluster has to become one ring again. All promises are checked meanwhile ({@link
- * org.quorate.simulation.invariant.Invariants}); a broken one is thrown as an {@link AssertionError} that names the seed.
+ * Runs traffic under faults that one seed determines: faults of the network, of machines, of their clocks and disks,
+ * and of clients. Then everything is repaired, and the cluster must form one ring again. All
+ * {@link org.quorate.simulation.invariant.Invariants} are checked throughout. A violation is thrown as an
+ * {@link AssertionError} that names the seed.
  */
 public final class RandomFaults {
     private RandomFaults() {}
 
     /**
-     * Makes a cluster of 2 to 5 nodes and runs it.
+     * Creates a cluster of 2 to 5 nodes and runs it.
      *
-     * @param seed decides everything
-     * @param disturbances how many faults follow each other, some 2 s apart
-     * @return the fingerprint of the run, equal for equal arguments
-     * @throws AssertionError if the cluster broke a promise
+     * @param seed determines the whole run
+     * @param disturbances the number of faults, which are about 2 s apart
+     * @return the fingerprint of the run, which is equal for equal arguments
+     * @throws AssertionError if an invariant was violated
      */
     public static long run(long seed, int disturbances) {
         return run(seed, disturbances, 0).fingerprint();
     }
 
     /**
-     * As the other, with every node recorded.
+     * Runs like {@link #run(long, int)}, with a flight recorder on every node.
      *
-     * @param recordingBytes memory of each node's flight recorder
+     * @param recordingBytes the memory of each node's flight recorder
      * @return the cluster after the run
      */
     public static SimulatedCluster run(long seed, int disturbances, long recordingBytes) {

@@ -6,7 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.simulation.SimulatedDisk;
 
-/** Draws a scenario from a seed: a cluster, unless one is given, and faults some 2 s apart, then the repair. */
+/**
+ * Generates a scenario from a seed: a cluster (unless one is given), faults about 2 s apart, and finally the repair.
+ */
 public final class RandomScenario {
     private static final long MS = 1_000_000;
     private static final long START_MILLIS = 8_000;
@@ -24,7 +26,7 @@ public final class RandomScenario {
         this.setup = setup;
     }
 
-    /** A cluster of 2 to 5 nodes and this many faults. */
+    /** Generates a cluster of 2 to 5 nodes and the given number of faults. */
     public static Scenario withFaults(long seed, int faults) {
         RandomSource random = RandomSource.seeded(seed);
         RandomScenario scenario = new RandomScenario(random, FaultProfile.ALL, randomSetup(random));
@@ -36,7 +38,10 @@ public final class RandomScenario {
         return scenario.repaired(at);
     }
 
-    /** A cluster of 2 to 5 nodes with file systems, and this many faults of it and of them. */
+    /**
+     * Generates a cluster of 2 to 5 nodes with file systems, and the given number of faults of the cluster and of the
+     * file systems.
+     */
     public static Scenario withFiles(long seed, int faults) {
         RandomSource random = RandomSource.seeded(seed);
         RandomScenario scenario = new RandomScenario(random, FaultProfile.FILES, randomFilesSetup(random));
@@ -65,7 +70,7 @@ public final class RandomScenario {
         return withDetectionOfSeed(setup.withMajorityWrites(setup.seed() % 2 == 0));
     }
 
-    /** Faults of a kind for as long as asked for, in a given cluster; drawn from the setup's seed. */
+    /** Generates faults of the given profile for a given cluster and duration, from the seed of the setup. */
     public static Scenario of(Setup setup, FaultProfile profile, long durationNanos) {
         RandomSource random = RandomSource.seeded(setup.seed());
         Setup chosen = profile.hasFiles() && setup.files() == 0 ? setup.withFiles(WORKERS) : setup;
@@ -95,7 +100,10 @@ public final class RandomScenario {
                 .withSeed(random.nextLong()));
     }
 
-    /** Mostly the defaults; else corosync's timing, which udpu has in any case, or the least patience there can be. */
+    /**
+     * Chooses the failure detection from the seed. Most seeds get the defaults. The others get corosync's timing, which
+     * udpu always uses, or the shortest possible {@code silence_timeout}.
+     */
     static Setup withDetectionOfSeed(Setup setup) {
         return switch (Math.floorMod(setup.seed(), 5)) {
             case 0 -> setup.withTotem("fast_recovery: no").withTotem("fast_failover: no");
@@ -143,7 +151,10 @@ public final class RandomScenario {
         FalseCrashSigns.follow(steps, setup, profile);
     }
 
-    /** In the place of a third of all partitions, one node cannot send or cannot receive. The time of the step, which is random, decides. */
+    /**
+     * Replaces a third of all partitions with a one-way fault, in which one node cannot send or cannot receive. The
+     * time of the step, which is random, decides.
+     */
     static Action oneWayNowAndThen(Action action, long atMillis) {
         if (!(action instanceof Action.Partition partition) || atMillis % 3 != 0) {
             return action;
@@ -156,7 +167,10 @@ public final class RandomScenario {
                         : new Paths(Paths.ANY, node, false, Paths.ANY));
     }
 
-    /** What both kinds of profile share most: what makes rings end and begin. */
+    /**
+     * Returns one of the actions that network and node profiles both need most: those that break up rings and form new
+     * ones.
+     */
     private @Nullable Action draw() {
         return switch (random.nextInt(5)) {
             case 0 -> profile.hasNetwork() ? new Action.Partition(twoGroups()) : null;
@@ -189,7 +203,10 @@ public final class RandomScenario {
         return List.of(left, right);
     }
 
-    /** All paths, one link, one direction between two nodes, or what one node sends or receives. */
+    /**
+     * Selects random paths: all paths, one link, one direction between two nodes, or everything that one node sends or
+     * receives.
+     */
     private Paths paths() {
         int link = random.nextInt(3) == 0 ? random.nextInt(setup.links()) : Paths.ANY;
         return switch (random.nextInt(5)) {

@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A cluster and what happens to it.
+ * A simulated cluster and the actions that are applied to it.
  *
- * @param steps in order of time
- * @param durationNanos when the run ends; a repaired cluster gets the time it needs in addition
+ * @param steps the actions in order of time
+ * @param durationNanos when the run ends; a repaired cluster additionally gets the time that it needs to recover
  */
 public record Scenario(Setup setup, List<Step> steps, long durationNanos) {
     public Scenario {
@@ -25,7 +25,7 @@ public record Scenario(Setup setup, List<Step> steps, long durationNanos) {
         return new Scenario(setup, newSteps, durationNanos);
     }
 
-    /** The script; {@link ScenarioParser} reads it back to an equal scenario. */
+    /** Returns the script, which {@link ScenarioParser} reads back as an equal scenario. */
     public String text() {
         StringBuilder text = new StringBuilder(setup.text());
         text.append("duration ").append(Quantities.duration(durationNanos)).append("\n\n");

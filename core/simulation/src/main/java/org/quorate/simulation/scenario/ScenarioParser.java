@@ -10,14 +10,14 @@ import org.quorate.simulation.SimulatedDisk;
 import org.quorate.simulation.scenario.LineReader.NodeNumbers;
 
 /**
- * Reads a script: lines that describe the cluster, then lines {@code at TIME ACTION}; {@code #} begins a comment
- * (docs/internals/simulation.md lists them all).
+ * Parses a script: first the lines that describe the cluster, then lines of the form {@code at TIME ACTION}. {@code #}
+ * begins a comment. docs/internals/simulation.md lists all lines.
  */
 public final class ScenarioParser {
     private static final int MAX_LINK = 7;
     private static final int MAX_NODES = 250;
     private static final int MAX_WORKERS = 9;
-    /** A run goes on for so long after its last step, unless the script says otherwise. */
+    /** How long a run continues after its last step, unless the script sets a duration. */
     private static final long AFTERMATH_NANOS = 30_000_000_000L;
 
     private static final List<String> ACTIONS = List.of(
@@ -71,20 +71,21 @@ public final class ScenarioParser {
         this.given = given;
     }
 
-    /** Reads a script that describes its cluster, or takes three nodes with every default. */
+    /** Parses a script. If it does not describe its cluster, the cluster has three nodes with default settings. */
     public static Scenario parse(String script) throws ScenarioSyntaxException {
         return parse(script, Setup.DEFAULT);
     }
 
-    /** As {@link #parse(String)}, for a cluster that the script may change. */
+    /** Parses a script like {@link #parse(String)}, starting from a setup that the script may change. */
     public static Scenario parse(String script, Setup setup) throws ScenarioSyntaxException {
         return new ScenarioParser(setup, null).read(script);
     }
 
     /**
-     * Reads a script for a cluster whose configuration is given: the script may only choose seed, traffic and duration.
+     * Parses a script for a cluster whose configuration is given. Besides its steps, the script may only choose the
+     * seed, the traffic, the file systems and the duration.
      *
-     * @param nodeIds of the configuration
+     * @param nodeIds the node ids of the configuration
      */
     public static Scenario parse(String script, Setup setup, List<Integer> nodeIds) throws ScenarioSyntaxException {
         return new ScenarioParser(setup, List.copyOf(nodeIds)).read(script);
@@ -131,7 +132,7 @@ public final class ScenarioParser {
         }
         if (given != null) {
             throw line.error(
-                    "the configuration file says this already; remove the line, or run without a configuration file");
+                    "the configuration file already defines this; remove the line, or run without a configuration file");
         }
         if (!steps.isEmpty()) {
             throw line.error("'" + word + "' describes the cluster and has to come before the first 'at'");
@@ -156,7 +157,7 @@ public final class ScenarioParser {
 
     private static String setting(LineReader line) throws ScenarioSyntaxException {
         if (!line.peek().endsWith(":")) {
-            throw line.error("expected a setting as corosync.conf has it, such as 'token: 1000'");
+            throw line.error("expected a setting in corosync.conf syntax, such as 'token: 1000'");
         }
         return line.rest();
     }
@@ -311,7 +312,7 @@ public final class ScenarioParser {
             return new Condition.Counted(key, node, line.number("a count", 0, Integer.MAX_VALUE));
         }
         throw line.error(
-                "expected what has to hold, one of together, quorate, not quorate, unchanged since, silent, stats.NAME"
+                "expected a condition, one of together, quorate, not quorate, unchanged since, silent, stats.NAME"
                         + (line.isAtEnd() ? "" : ", found '" + line.peek() + "'"));
     }
 

@@ -21,17 +21,17 @@ import org.quorate.simulation.invariant.Invariants;
 import org.quorate.simulation.invariant.Liveness;
 
 /**
- * One run of a scenario: the cluster, its traffic, the steps at their times, and all promises checked meanwhile. What was wrong is
- * thrown as an {@link AssertionError} that says when.
+ * One run of a scenario. It creates the cluster and its traffic, applies the steps at their times, and checks all
+ * invariants throughout. A violation is thrown as an {@link AssertionError} that says when it happened.
  */
 public final class ScenarioRun {
-    /** Violations are looked for this often; the time in their text is not later than this after they happened. */
+    /** The interval at which violations are collected. A violation is reported at most this long after it happened. */
     private static final long SLICE_MILLIS = 50;
 
-    /** After the ring is whole: what was sent is delivered in this time. */
+    /** The time in which all messages must be delivered once the ring is complete again. */
     private static final long QUIET_MILLIS = 30_000;
 
-    /** Only this many clients a node take part in the random traffic. */
+    /** The number of clients on each node that take part in the random traffic. */
     private static final int CLIENTS = 3;
 
     private static final int BURST_WHEN_FULL = 16;
@@ -53,20 +53,20 @@ public final class ScenarioRun {
     private long repairedAtNanos = -1;
     private long wholeAfterMillis = -1;
 
-    /** Who makes the cluster. */
+    /** Builds the cluster of a run. */
     @FunctionalInterface
     public interface ClusterSource {
         SimulatedCluster build(long seed, Observer observer);
     }
 
-    /** Who wants to know which step is taken, and what came of it. */
+    /** Is notified of each step of a run and of its results. */
     public interface StepListener extends Observer {
-        /** The run begins. */
+        /** Called when the run begins. */
         void onCluster(SimulatedCluster started);
 
         void onStep(Step step);
 
-        /** Something an action found out about a node. */
+        /** Called with a remark about a node, such as the result of an action. */
         void onNote(int nodeId, String text);
     }
 
@@ -75,8 +75,10 @@ public final class ScenarioRun {
     }
 
     /**
-     * @param source makes the cluster instead of the scenario's setup
-     * @param listener also observes the nodes
+     * Prepares a run.
+     *
+     * @param source builds the cluster, instead of the scenario's setup
+     * @param listener is notified of the steps, and also observes the nodes
      */
     public ScenarioRun(Scenario scenario, ClusterSource source, @Nullable StepListener listener) {
         this.scenario = scenario;
@@ -106,7 +108,7 @@ public final class ScenarioRun {
         return cluster.nowNanos();
     }
 
-    /** An operator lowers the votes of this node's component by hand. */
+    /** Records that an operator manually sets the expected votes of this node's partition. */
     void onOperator(int nodeId) {
         invariants.onVotesSetByHand(cluster.node(nodeId));
     }
@@ -124,12 +126,12 @@ public final class ScenarioRun {
         }
     }
 
-    /** The traffic and what clients saw of it. */
+    /** Returns the traffic, and what the clients have received of it. */
     public OrderHistory history() {
         return history;
     }
 
-    /** How long after {@code repair} all nodes were one ring, in ms; -1 if there was no repair. */
+    /** Returns how long after {@code repair} all nodes had formed one ring, in ms, or -1 if there was no repair. */
     public long wholeAfterMillis() {
         return wholeAfterMillis;
     }
@@ -146,12 +148,12 @@ public final class ScenarioRun {
         }
     }
 
-    /** The cluster file systems; null if the scenario has none. */
+    /** Returns the cluster file systems, or null if the scenario has none. */
     public @Nullable FileSystems files() {
         return files;
     }
 
-    /** That of one node; null if the scenario has none. */
+    /** Returns the file system of one node, or null if the scenario has none. */
     @Nullable
     SimulatedFileSystem files(int nodeId) {
         return files == null ? null : files.machine(nodeId);
@@ -182,10 +184,10 @@ public final class ScenarioRun {
     }
 
     /**
-     * Runs it to its end.
+     * Runs the scenario to its end.
      *
-     * @return the fingerprint of the run, equal for equal scenarios
-     * @throws AssertionError if a promise was broken
+     * @return the fingerprint of the run, which is equal for equal scenarios
+     * @throws AssertionError if an invariant was violated
      */
     public long run() {
         if (listener != null) {
@@ -232,9 +234,9 @@ public final class ScenarioRun {
     }
 
     /**
-     * Looks whether the nodes and the traffic have kept every promise so far; for runs whose steps are taken from outside.
+     * Checks that all invariants have held so far. Callers that drive the steps themselves use this.
      *
-     * @throws AssertionError if not
+     * @throws AssertionError if an invariant was violated
      */
     public void check() {
         if (devices != null) {
@@ -247,7 +249,7 @@ public final class ScenarioRun {
         }
     }
 
-    /** Traffic goes on: the ring has to form under it. */
+    /** Waits for one ring of all nodes. The traffic continues, because the ring must be able to form under load. */
     private void awaitWholeRing() {
         long bound = Liveness.boundMillis(cluster.nodes().getFirst().node().configuration());
         long endNanos = repairedAtNanos + bound * NANOS_PER_MS;
@@ -257,7 +259,7 @@ public final class ScenarioRun {
             }
             cluster.runFor(SLICE_MILLIS);
             check();
-            // an orderly stop that was under way when everything was repaired
+            // This restarts nodes whose clean shutdown was still in progress at the time of the repair.
             cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::start);
         }
         wholeAfterMillis = Math.max(0, (cluster.nowNanos() - repairedAtNanos) / NANOS_PER_MS);
@@ -268,11 +270,11 @@ public final class ScenarioRun {
             throw new InvariantViolation(
                     "Liveness",
                     "nodes " + all.withoutVote() + " lack the device's vote " + all.recoveryMillis()
-                            + " ms after their ring was whole");
+                            + " ms after their ring was complete");
         }
     }
 
-    /** Work goes on, too, until all file systems may write. */
+    /** Waits until all file systems are writable. The workers continue until then. */
     private void awaitFiles() {
         FileSystems all = files;
         if (all == null) {
@@ -280,7 +282,7 @@ public final class ScenarioRun {
         }
         long endNanos = cluster.nowNanos() + FilesRecovery.boundMillis() * NANOS_PER_MS;
         while (!all.stragglers().isEmpty() && cluster.nowNanos() < endNanos) {
-            // who found a disk that failed only now has to be started anew, too
+            // A process that notices an earlier disk failure only now must be restarted too.
             all.repair();
             runUntil(cluster.nowNanos() + SLICE_MILLIS * NANOS_PER_MS);
         }
@@ -303,7 +305,7 @@ public final class ScenarioRun {
         }
     }
 
-    /** From now on clients send so much. */
+    /** Sets how much the clients send from now on. */
     void changeTraffic(Traffic amount) {
         traffic = amount;
         scheduleTraffic();

@@ -1,6 +1,6 @@
 package org.quorate.simulation.scenario;
 
-/** A script cannot be read. */
+/** Signals a syntax error in a script. */
 public final class ScenarioSyntaxException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,12 @@ public final class ScenarioSyntaxException extends Exception {
         this.column = column;
     }
 
-    /** 1 and up. */
+    /** Returns the line of the error, starting at 1. */
     public int line() {
         return line;
     }
 
-    /** 1 and up. */
+    /** Returns the column of the error, starting at 1. */
     public int column() {
         return column;
     }

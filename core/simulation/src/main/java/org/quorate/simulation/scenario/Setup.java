@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import org.quorate.simulation.ClusterPlan;
 
 /**
- * The cluster a scenario is about.
+ * The cluster on which a scenario runs.
  *
- * @param crypto cipher and hash, {@code aes256 sha256}; {@code none none} for clear text
- * @param totem lines of the totem section
- * @param quorum lines of the quorum section
- * @param votes of nodes that have other than one
- * @param nodeLists what the files of single nodes list, where that is not all nodes
- * @param files workers on each node's cluster file system; 0 for no file systems
+ * @param crypto the cipher and the hash, such as {@code aes256 sha256}, or {@code none none} for clear text
+ * @param totem the lines of the totem section
+ * @param quorum the lines of the quorum section
+ * @param votes the votes of the nodes that do not have exactly one
+ * @param nodeLists the node lists of the nodes whose corosync.conf does not list all nodes
+ * @param files the number of workers on each node's cluster file system, or 0 for no file systems
  * @param majorityWrites whether writes need running file systems with a majority of the votes
- * @param seed decides everything random
+ * @param seed determines all random choices
  */
 public record Setup(
         int nodes,
@@ -31,7 +31,7 @@ public record Setup(
         int files,
         boolean majorityWrites,
         long seed) {
-    /** Three nodes with every default. */
+    /** A cluster of three nodes with default settings. */
     public static final Setup DEFAULT =
             new Setup(3, 1, "none none", List.of(), List.of(), Map.of(), Map.of(), Traffic.LIGHT, 0, false, 1);
 
@@ -42,7 +42,7 @@ public record Setup(
         nodeLists = Collections.unmodifiableMap(new TreeMap<>(nodeLists));
     }
 
-    /** The cluster's corosync.conf. */
+    /** Returns a builder for the cluster's corosync.conf. */
     public ClusterPlan plan() {
         String[] words = crypto.split(" ");
         ClusterPlan plan = ClusterPlan.ofNodes(nodes).links(links).crypto(words[0], words[1]);
@@ -74,12 +74,12 @@ public record Setup(
                 nodes, links, crypto, totem, quorum, votes, nodeLists, newTraffic, files, majorityWrites, seed);
     }
 
-    /** With a cluster file system on each node, and so many workers on each; 0 for none. */
+    /** Returns a copy with a cluster file system and this many workers on each node. 0 means no file systems. */
     public Setup withFiles(int workers) {
         return new Setup(nodes, links, crypto, totem, quorum, votes, nodeLists, traffic, workers, majorityWrites, seed);
     }
 
-    /** With file systems that need a majority by themselves to write, or not. */
+    /** Returns a copy in which writes do or do not need running file systems with a majority of the votes. */
     public Setup withMajorityWrites(boolean needed) {
         return new Setup(nodes, links, crypto, totem, quorum, votes, nodeLists, traffic, files, needed, seed);
     }
@@ -113,7 +113,7 @@ public record Setup(
         return new Setup(nodes, links, crypto, totem, quorum, votes, more, traffic, files, majorityWrites, seed);
     }
 
-    /** Without the nodes above {@code count}; a file that lists none of the others is gone. */
+    /** Returns the node lists without the nodes above {@code count}, and without the lists of those nodes. */
     private Map<Integer, List<Integer>> nodeListsOf(int count) {
         Map<Integer, List<Integer>> rest = new TreeMap<>();
         nodeLists.forEach((node, listed) -> {
@@ -124,7 +124,7 @@ public record Setup(
         return rest;
     }
 
-    /** The lines of a script. */
+    /** Returns the setup as lines of a script. */
     String text() {
         StringBuilder text = new StringBuilder("nodes " + nodes + "\nlinks " + links + "\ncrypto " + crypto + "\n");
         totem.forEach(line -> text.append("totem ").append(line).append('\n'));

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Makes a failing scenario smaller while it fails in the same way: fewer steps, fewer nodes, one link, no crypto, less traffic. The
- * result is not the smallest there is, but none of its parts can be left out alone.
+ * Minimizes a failing scenario while it keeps failing in the same way: fewer steps, fewer nodes, one link, no crypto
+ * and less traffic. The result need not be the smallest possible, but no single part of it can be removed.
  */
 public final class Shrinker {
     private final BooleanSupplier goesOn;
@@ -25,11 +25,13 @@ public final class Shrinker {
         this.goesOn = goesOn;
     }
 
-    /** A scenario, how it fails, and how many runs it took to find it. */
+    /** A minimized scenario, its failure, and the number of runs that it took to find it. */
     public record Result(Scenario scenario, AssertionError failure, int runs) {}
 
     /**
-     * @param goesOn asked before each run; when it says no, the smallest so far is returned
+     * Minimizes a failing scenario.
+     *
+     * @param goesOn called before each run; when it returns false, the smallest scenario so far is returned
      */
     public static Result shrink(Scenario failing, AssertionError failure, BooleanSupplier goesOn) {
         Shrinker shrinker = new Shrinker(failing, failure, goesOn);
@@ -37,9 +39,7 @@ public final class Shrinker {
         return new Result(shrinker.smallest, shrinker.failure, shrinker.runs);
     }
 
-    /**
-     * @return how the scenario fails, {@code null} if it does not
-     */
+    /** Runs a scenario and returns its failure, or {@code null} if it passes. */
     public static @Nullable AssertionError failureOf(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);
         try {
@@ -49,7 +49,7 @@ public final class Shrinker {
             return violation;
         } catch (RuntimeException broken) {
             return new AssertionError(
-                    "the simulator broke after " + run.cluster().nowNanos() / 1_000_000 + " ms: " + broken, broken);
+                    "the simulator crashed after " + run.cluster().nowNanos() / 1_000_000 + " ms: " + broken, broken);
         }
     }
 
@@ -84,7 +84,7 @@ public final class Shrinker {
         }
     }
 
-    /** Halves, quarters and so on of the steps, down to single ones. */
+    /** Tries to remove halves of the steps, then quarters and so on, down to single steps. */
     private boolean dropSteps() {
         boolean isSmaller = false;
         int chunk = Math.max(1, smallest.steps().size() / 2);
@@ -127,7 +127,10 @@ public final class Shrinker {
         return isSmaller;
     }
 
-    /** The action in a cluster that does not have the node, {@code null} if it is about that node alone. */
+    /**
+     * Adapts an action to a cluster without the given node. Returns {@code null} if the action cannot do without that
+     * node.
+     */
     private static @Nullable Action without(Action action, int nodeId) {
         return switch (action) {
             case Action.Partition partition -> {
@@ -177,7 +180,7 @@ public final class Shrinker {
         };
     }
 
-    /** A demand names the nodes it means, so it means something else without one of them. */
+    /** Drops a check that names the node, because the check would mean something else without it. */
     private static @Nullable Action without(Action.Check check, int nodeId) {
         return switch (check.condition()) {
             case Condition.Together of -> of.nodeIds().contains(nodeId) ? null : check;

@@ -1,9 +1,9 @@
 package org.quorate.simulation.scenario;
 
 /**
- * An action at a time.
+ * An action and the time at which it is applied.
  *
- * @param atNanos since the beginning of the run
+ * @param atNanos the time since the start of the run
  */
 public record Step(long atNanos, Action action) {
     public String text() {

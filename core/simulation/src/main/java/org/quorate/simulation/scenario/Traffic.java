@@ -5,11 +5,18 @@ import org.quorate.base.RandomSource;
 /** How much the clients send. */
 public enum Traffic {
     NONE(0),
-    /** A message of 16 to 1400 bytes every three seconds in the whole cluster; one a second if three clients a node joined. */
+    /**
+     * One message of 16 to 1400 bytes every three seconds in the whole cluster, or one per second if three clients on
+     * each node have joined.
+     */
     LIGHT(2_000, 16, 64, 300, 1_400),
-    /** 10 messages a second of 16 B to 200 KB in the whole cluster; 30 if three clients a node joined. */
+    /**
+     * 10 messages per second of 16 B to 200 KB in the whole cluster, or 30 if three clients on each node have joined.
+     */
     MIXED(60, 16, 64, 300, 1_400, 9_000, 70_000, 200_000),
-    /** As much as the ring takes: every node's client sends 1400 byte messages whenever there is room. */
+    /**
+     * As much as the ring accepts: the client of every node sends 1400-byte messages whenever the send queue has space.
+     */
     FULL(1, 1_400);
 
     private final int longestGapMillis;
@@ -20,12 +27,12 @@ public enum Traffic {
         this.sizes = sizes;
     }
 
-    /** Until somebody sends again, in ms. */
+    /** Returns a random delay until the next message, in ms. */
     int nextGapMillis(RandomSource random) {
         return 1 + random.nextInt(longestGapMillis);
     }
 
-    /** Bytes of a message. */
+    /** Returns a random message size, in bytes. */
     int nextSize(RandomSource random) {
         return sizes[random.nextInt(sizes.length)];
     }

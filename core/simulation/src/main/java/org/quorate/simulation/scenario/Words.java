@@ -6,23 +6,23 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The words of scripts and options that stand for the constants of an enum: their names in lower case. */
+/** Converts between enum constants and the keywords of scripts and options, which are their names in lower case. */
 public final class Words {
     private Words() {}
 
-    /** The constant a word stands for. */
+    /** Returns the constant for a keyword, if there is one. */
     public static <E extends Enum<E>> Optional<E> find(Class<E> type, String word) {
         return Arrays.stream(type.getEnumConstants())
                 .filter(constant -> of(constant).equals(word))
                 .findFirst();
     }
 
-    /** All words, {@code none, light, full}. */
+    /** Returns all keywords of an enum, such as {@code none, light, full}. */
     public static <E extends Enum<E>> String all(Class<E> type) {
         return Arrays.stream(type.getEnumConstants()).map(Words::of).collect(Collectors.joining(", "));
     }
 
-    /** {@code 1,2,3}. */
+    /** Formats node ids as {@code 1,2,3}. */
     static String list(Collection<Integer> nodeIds) {
         return nodeIds.stream().map(String::valueOf).collect(Collectors.joining(","));
     }

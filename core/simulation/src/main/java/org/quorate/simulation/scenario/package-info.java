@@ -1,4 +1,7 @@
-/** What happens to a simulated cluster and when: readable scripts, random ones from a seed, the run of one, and shrinking. */
+/**
+ * Scenarios, which define what happens to a simulated cluster and when. This package parses scripts, generates random
+ * scenarios from a seed, runs them, and minimizes failing ones.
+ */
 @NullMarked
 package org.quorate.simulation.scenario;
 

@@ -3,13 +3,13 @@ package org.quorate.simulation.timeline;
 import java.util.List;
 
 /**
- * What a node was for a while.
+ * The state of a node during a period of a run.
  *
- * @param fromNanos of virtual time
- * @param members it saw, itself included; empty before its first ring
+ * @param fromNanos the start of the period in virtual time
+ * @param members the members that the node saw, including itself; empty before its first ring
  */
 public record NodeState(long fromNanos, Kind kind, List<Integer> members) {
-    /** As an operator names it. */
+    /** The states, with the names that an operator uses for them. */
     public enum Kind {
         DOWN("down"),
         PAUSED("paused"),

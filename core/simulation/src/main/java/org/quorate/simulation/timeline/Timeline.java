@@ -14,7 +14,7 @@ import org.quorate.simulation.scenario.Action;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.Step;
 
-/** Notes while a run goes on what an operator would want to know of it. */
+/** Records the events of a run that matter to an operator: actions, membership changes and quorum changes. */
 public final class Timeline implements ScenarioRun.StepListener {
     private final Map<Integer, String> names;
     private final SortedMap<Integer, List<NodeState>> states = new TreeMap<>();
@@ -24,10 +24,10 @@ public final class Timeline implements ScenarioRun.StepListener {
     private long endNanos;
 
     /**
-     * One line of the story.
+     * One line of the timeline.
      *
-     * @param nodeId 0 for what concerns no single node
-     * @param isAction whether the scenario did it, not the cluster
+     * @param nodeId the node, or 0 if the entry concerns no single node
+     * @param isAction whether the scenario caused it, as opposed to the cluster
      * @param pluralText the text for a line that several nodes share
      */
     public record Entry(long nanos, int nodeId, boolean isAction, String text, String pluralText) {
@@ -37,13 +37,15 @@ public final class Timeline implements ScenarioRun.StepListener {
     }
 
     /**
-     * @param names of nodes that have one
+     * Creates an empty timeline.
+     *
+     * @param names the names of the nodes that have one, by node id
      */
     public Timeline(Map<Integer, String> names) {
         this.names = Map.copyOf(names);
     }
 
-    // ---- what happens
+    // ---- recording
 
     @Override
     public void onCluster(SimulatedCluster started) {
@@ -93,7 +95,7 @@ public final class Timeline implements ScenarioRun.StepListener {
 
     @Override
     public void onExit(SimulatedNode node, int status, String where) {
-        entries.add(new Entry(now(), node.nodeId(), false, "ends with status " + status));
+        entries.add(new Entry(now(), node.nodeId(), false, "exits with status " + status));
     }
 
     @Override
@@ -145,12 +147,12 @@ public final class Timeline implements ScenarioRun.StepListener {
         all.add(new NodeState(now(), kind, members));
     }
 
-    /** The run is over. */
+    /** Marks the end of the run. */
     public void end() {
         endNanos = now();
     }
 
-    // ---- what came of it
+    // ---- results
 
     public long endNanos() {
         return endNanos;
@@ -160,7 +162,7 @@ public final class Timeline implements ScenarioRun.StepListener {
         return List.copyOf(states.keySet());
     }
 
-    /** Name and number together, or the number alone. */
+    /** Returns a node's name and id, or only its id if it has no name. */
     public String title(int nodeId) {
         String name = names.get(nodeId);
         return name == null ? "node " + nodeId : name + " (node " + nodeId + ")";
@@ -180,7 +182,9 @@ public final class Timeline implements ScenarioRun.StepListener {
         return found;
     }
 
-    /** In order of time; what several nodes told at one instant and in the same words is one entry of each. */
+    /**
+     * Returns the entries in order of time. If several nodes report the same at one instant, each has its own entry.
+     */
     public List<Entry> entries() {
         return Collections.unmodifiableList(entries);
     }
@@ -189,7 +193,7 @@ public final class Timeline implements ScenarioRun.StepListener {
         return Collections.unmodifiableSortedMap(deliveriesPerSecond);
     }
 
-    /** How long a node was in a state, in ns. */
+    /** Returns how long a node was in a state, in ns. */
     public long total(int nodeId, NodeState.Kind kind) {
         long total = 0;
         List<NodeState> all = states(nodeId);
@@ -202,7 +206,7 @@ public final class Timeline implements ScenarioRun.StepListener {
         return total;
     }
 
-    /** A time in which no node was quorate, so that nobody could write. */
+    /** A period in which no node was quorate, so that no node could write. */
     public record Outage(long fromNanos, long toNanos) {
         public long nanos() {
             return toNanos - fromNanos;

@@ -7,18 +7,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Something that happened to others: a {@link Mutation} that brings its bug into the core, and below it the scenario in which it
- * shows.
+ * A failure that others have reported. The file holds a {@link Mutation} that puts the bug into the core, followed by
+ * the scenario
+ * that exposes it.
  *
  * <pre>
- * failure: what happened where
+ * failure: what happened, and where it was reported
  * bug: what the broken variant does
  * file, &lt;&lt;&lt;&lt;, ====, &gt;&gt;&gt;&gt;: as in a mutation
- * found by: the promise it breaks
- * values, scenario: all scripts are to pass on our core, one is to fail on the broken one
+ * found by: the invariant that it violates
+ * values, scenario: all scripts must pass on the real core, and one must fail on the broken one
  * </pre>
  *
- * @param foundBy name of an invariant, or {@code Check} for a demand of the script
+ * @param foundBy the name of an invariant, or {@code Check} for a {@code check} line of the script
  */
 record KnownFailure(String name, String failure, Mutation broken, String foundBy) {
     static KnownFailure read(Path file) {

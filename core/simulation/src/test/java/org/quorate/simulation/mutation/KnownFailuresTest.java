@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What broke clusters before: each scenario fails on a variant of the core that has the bug, by the promise named, and passes on
- * ours. docs/internals/known-failures.md tells the stories.
+ * Tests the bugs that have broken clusters before. Each scenario violates the named invariant on a variant of the core
+ * that has the bug, and passes on the real core. docs/internals/known-failures.md describes the failures.
  */
 class KnownFailuresTest {
     private static final Path FAILURES = Path.of("src/test/resources/known-failures");
@@ -65,7 +65,7 @@ class KnownFailuresTest {
         System.out.printf("| %s | %s | %s |%n", failure.name(), failure.broken().bug(), found);
     }
 
-    @SuppressWarnings("unchecked") // the class is this one's neighbour, loaded anew
+    @SuppressWarnings("unchecked") // The cast is safe: it is a known class of this package, loaded again.
     private static UnaryOperator<String> load(Map<String, byte[]> mutated) throws ReflectiveOperationException {
         MutantLoader loader = new MutantLoader(KnownFailuresTest.class.getClassLoader(), mutated);
         return (UnaryOperator<String>)

@@ -18,9 +18,11 @@ final class MutantCompiler {
     private MutantCompiler() {}
 
     /**
-     * @param root of the source tree
-     * @param work an empty folder
-     * @return class names and the bytes of the mutated file's classes
+     * Compiles a mutant.
+     *
+     * @param root the root of the source tree
+     * @param work an empty directory
+     * @return the bytes of the mutated file's classes by class name
      */
     static Map<String, byte[]> compile(Mutation mutation, Path root, Path work) throws IOException {
         String text = Files.readString(root.resolve(mutation.source()));

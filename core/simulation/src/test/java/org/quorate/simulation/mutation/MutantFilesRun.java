@@ -4,11 +4,11 @@ import java.util.function.LongFunction;
 import org.quorate.simulation.scenario.RandomScenario;
 import org.quorate.simulation.scenario.ScenarioRun;
 
-/** Runs a seed with file systems; loaded together with a mutant, so that what it calls is the mutant. */
+/** Runs a seed with file systems. It is loaded together with a mutant, so that it calls the mutated code. */
 public final class MutantFilesRun implements LongFunction<String> {
     private static final int FAULTS = 12;
 
-    /** What was found wrong, empty if nothing was. */
+    /** Returns the violation, or an empty string if there is none. */
     @Override
     public String apply(long seed) {
         try {

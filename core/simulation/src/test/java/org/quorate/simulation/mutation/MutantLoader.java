@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 
-/** The whole product loaded anew with some of its classes replaced; everything else comes from the parent. */
+/** Loads the whole product again with some of its classes replaced. All other classes come from the parent loader. */
 final class MutantLoader extends ClassLoader {
     private static final String PRODUCT = "org.quorate.";
 

@@ -3,11 +3,11 @@ package org.quorate.simulation.mutation;
 import java.util.function.LongFunction;
 import org.quorate.simulation.scenario.RandomFaults;
 
-/** Runs a seed; loaded together with a mutant, so that what it calls is the mutant. */
+/** Runs a seed. It is loaded together with a mutant, so that it calls the mutated code. */
 public final class MutantRun implements LongFunction<String> {
     private static final int DISTURBANCES = 12;
 
-    /** What was found wrong, empty if nothing was. */
+    /** Returns the violation, or an empty string if there is none. */
     @Override
     public String apply(long seed) {
         try {

@@ -6,9 +6,9 @@ import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
-/** Runs a script; loaded together with a mutant, so that what it calls is the mutant. */
+/** Runs a script. It is loaded together with a mutant, so that it calls the mutated code. */
 public final class MutantScript implements UnaryOperator<String> {
-    /** What the first script finds wrong that finds anything, empty if none does. */
+    /** Returns the violation of the first script that fails, or an empty string if all pass. */
     static String firstFound(UnaryOperator<String> runner, List<String> scripts) {
         return scripts.stream()
                 .map(runner)
@@ -17,7 +17,7 @@ public final class MutantScript implements UnaryOperator<String> {
                 .orElse("");
     }
 
-    /** What was found wrong, empty if nothing was. */
+    /** Returns the violation, or an empty string if there is none. */
     @Override
     public String apply(String script) {
         try {

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A deliberate bug of the core, as text to be replaced in its sources: the first lines name the bug and what it breaks, then
- * come one or more changes.
+ * A deliberate bug in the core, written as text replacements in one source file. The first lines name the bug and
+ * the file, and one or more changes follow.
  *
  * <pre>
  * bug: the aru is advanced over a gap
@@ -21,7 +21,8 @@ import java.util.List;
  * &gt;&gt;&gt;&gt;
  * </pre>
  *
- * <p>Below a line {@code runs: files} random runs have file systems. Where random faults find it too seldom, a line {@code scenario:} and {@linkplain Scripts scripts} follow.
+ * <p>With a line {@code runs: files}, the random runs have file systems. If random faults find the bug too rarely, a line
+ * {@code scenario:} and {@linkplain Scripts scripts} follow.
  */
 record Mutation(String name, String bug, Path source, List<Change> changes, boolean isOfFiles, List<String> scripts) {
     private static final String OF_FILES = "runs: files";
@@ -75,9 +76,9 @@ record Mutation(String name, String bug, Path source, List<Change> changes, bool
     }
 
     /**
-     * The source with the bug.
+     * Returns the source with the bug.
      *
-     * @throws AssertionError if the code has moved on and the mutation has to follow it
+     * @throws AssertionError if the source has changed, so that the mutation must be updated
      */
     String applyTo(String text) {
         String changed = text;

@@ -17,13 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whether the checkers would notice: each mutation puts a protocol bug into the core, and random faults have to find it within
- * a fixed number of seeds, or the scenario that the mutation brings has to. Prints the table of docs/internals/mutations.md.
+ * Tests that the invariants detect bugs. Each mutation puts a protocol bug into the core, which random faults must find
+ * within a fixed number of seeds, or else the mutation's own scenario must. The test prints a table of the results (see
+ * docs/internals/mutations.md).
  */
 class MutationTest {
     private static final long FIRST_SEED = 1;
     private static final int SEEDS = 40;
-    /** Runs with file systems take longer, and find faster. */
+    /** Runs with file systems take longer, but need fewer seeds to find a bug. */
     private static final int FILES_SEEDS = 12;
 
     private static final Path MUTATIONS = Path.of("src/test/resources/mutations");
@@ -95,7 +96,7 @@ class MutationTest {
         assertThat(load(Map.of(), MutantFilesRun.class).apply(FIRST_SEED)).isEmpty();
     }
 
-    /** All seeds of the search on the core as it is. */
+    /** The unmodified core passes all seeds of the search. */
     @Tag("soak")
     @Test
     void theCoreItselfPasses() {
@@ -117,14 +118,14 @@ class MutationTest {
         }
     }
 
-    @SuppressWarnings("unchecked") // the class is this one's neighbour, loaded anew
+    @SuppressWarnings("unchecked") // The cast is safe: it is a known class of this package, loaded again.
     private static UnaryOperator<String> loadScripts(Map<String, byte[]> mutated) throws ReflectiveOperationException {
         MutantLoader loader = new MutantLoader(MutationTest.class.getClassLoader(), mutated);
         return (UnaryOperator<String>)
                 loader.loadClass(MutantScript.class.getName()).getConstructor().newInstance();
     }
 
-    @SuppressWarnings("unchecked") // the class is this one's neighbour, loaded anew
+    @SuppressWarnings("unchecked") // The cast is safe: it is a known class of this package, loaded again.
     private static LongFunction<String> load(Map<String, byte[]> mutated, Class<? extends LongFunction<String>> run)
             throws ReflectiveOperationException {
         MutantLoader loader = new MutantLoader(MutationTest.class.getClassLoader(), mutated);

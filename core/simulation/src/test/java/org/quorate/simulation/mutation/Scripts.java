@@ -6,15 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The scripts below the line {@code scenario:} of a file. A {@code @} in them stands for each of the values that a line
- * {@code values: FIRST LAST STEP} above gives: instants of which one has to be met, or seeds.
+ * Parses the scripts below the line {@code scenario:} of a file. A {@code @} in them stands for each of the values that
+ * an earlier line {@code values: FIRST LAST STEP} gives. The values are either seeds, or times of which one must hit
+ * the critical moment.
  */
 final class Scripts {
     private static final String VALUES = "values: ";
 
     private Scripts() {}
 
-    /** None if there is no such line. */
+    /** Returns the scripts, or none if the file has no {@code scenario:} line. */
     static List<String> of(Path file, List<String> lines) {
         int scenario = lines.indexOf("scenario:");
         if (scenario < 0) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The key changes while everybody sends all it can and datagrams get lost: nobody leaves, and the old key is forgotten. */
+/** The authkey changes under full load and packet loss. No node leaves the ring, and the old key is discarded. */
 class RekeyTest {
     static LongStream moreSeeds() {
         return LongStream.rangeClosed(5, Long.getLong("quorate.rekeys", 40));

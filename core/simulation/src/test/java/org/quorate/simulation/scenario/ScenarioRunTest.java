@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each kind of fault by itself: the cluster keeps its promises and becomes one ring after the repair. */
+/** Tests each kind of fault by itself: all invariants hold, and the cluster forms one ring after the repair. */
 class ScenarioRunTest {
     @ParameterizedTest
     @ValueSource(
@@ -77,8 +77,8 @@ class ScenarioRunTest {
     }
 
     /**
-     * Node 1 stands still, quorate by the tie breaker with 3, and does not hear that 3 went on with the others, and these without 3. Nobody could
-     * have told it.
+     * Node 1 is paused while it is quorate with node 3 by the tie breaker. It cannot know that node 3 has moved on with
+     * the others, and that these have then moved on without node 3.
      */
     @Test
     void aNodeThatStandsStillIsNotCountedAgainstThoseWhoWentOn() throws ScenarioSyntaxException {

@@ -16,7 +16,7 @@ import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
 import org.quorate.totem.wire.Verdict;
 
-/** A packet of the ring protocol in the words of spec 20 §2. */
+/** Formats a Totem packet with the field names of spec 20 §2. */
 final class RingPacketText {
     private RingPacketText() {}
 
@@ -74,7 +74,7 @@ final class RingPacketText {
         };
     }
 
-    /** What a token says, apart from how often it was passed on. */
+    /** The content of a token, except for the counter of how often it has been forwarded. */
     record Token(RingId ring, int seq, int aru, int aruAddr, int retransFlag, List<Integer> requests) {
         @Override
         public String toString() {
@@ -84,7 +84,7 @@ final class RingPacketText {
         }
     }
 
-    /** The token, if it is one. */
+    /** Returns the token, or null if the packet is not a token. */
     static @Nullable Token tokenOf(byte[] packet, int offset, int length) {
         return MessageType.of(Header.type(packet, offset)) == MessageType.ORF_TOKEN
                 ? token(read(packet, offset, length))

@@ -17,9 +17,9 @@ import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
 /**
- * A file with a story: its prose, then after a line {@code == script} what happens, after {@code == trace} all that comes of it. Three
- * more lines of the script's part are the transcript's own: {@code from 9s} leaves out what happens earlier, {@code logs TOTEM debug}
- * adds log lines, {@code everything} tells also what brings no news.
+ * A transcript file. It has a description, the scenario after a line {@code == script}, and the complete expected
+ * output after a line {@code == trace}. The script may have three extra kinds of lines: {@code from 9s} omits earlier
+ * events, {@code logs TOTEM debug} adds log lines, and {@code everything} also prints repeated packets.
  */
 record Transcript(Path file, String prose, String script, List<String> trace) {
     private static final String SCRIPT = "== script\n";
@@ -48,7 +48,7 @@ record Transcript(Path file, String prose, String script, List<String> trace) {
         Files.writeString(file, prose + SCRIPT + script + TRACE + String.join("\n", newTrace) + "\n");
     }
 
-    /** What the run does now. */
+    /** Runs the script and returns the actual trace. */
     List<String> run() throws ScenarioSyntaxException {
         long fromNanos = 0;
         boolean everything = false;

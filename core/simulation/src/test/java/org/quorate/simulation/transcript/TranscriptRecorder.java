@@ -23,9 +23,9 @@ import org.quorate.simulation.scenario.Step;
 import org.quorate.totem.ConfigurationChange;
 
 /**
- * Writes down a run: every packet of the ring, configuration, message and decision, and the log lines asked for, with the time in ms.
- * Tokens that say what the last one of their ring said, joins and merge detects that say what the last one of their node said, are
- * counted.
+ * Writes the trace of a run with times in ms: every Totem packet, configuration, message and quorum decision, and the
+ * requested log lines. Repetitions are only counted: tokens that equal the last one of their ring, and joins and merge
+ * detects that equal the last one of their node.
  */
 final class TranscriptRecorder implements ScenarioRun.StepListener {
     private static final Set<String> REPEATED = Set.of("memb_join", "memb_merge_detect");
@@ -40,9 +40,11 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
     private final Map<String, Integer> withoutNews = new TreeMap<>();
 
     /**
-     * @param fromNanos what happens earlier is left out
-     * @param everything what brings no news is told too
-     * @param logs      lines of these subsystems down to these levels; of the others notices and what is worse
+     * Creates a recorder.
+     *
+     * @param fromNanos earlier events are omitted
+     * @param everything whether repetitions are printed too
+     * @param logs the lowest level to print for each of these subsystems; all others print notices and above
      */
     TranscriptRecorder(long fromNanos, boolean everything, Map<Subsystem, Level> logs) {
         this.fromNanos = fromNanos;
@@ -138,7 +140,7 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
             case NodeEvent.ReachabilityChanged reachability ->
                 tell(node, (reachability.reachable() ? "reaches " : "does not reach ") + reachability.nodeId());
             case NodeEvent.RingFormed _, NodeEvent.VotesCounted _, NodeEvent.LinkChanged _ -> {
-                // the configuration change, the decision and the reachability tell it
+                // The configuration change, the quorum decision and the reachability already show these events.
             }
         }
     }

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The protocol's stories, line by line: a change of behaviour shows as a difference of these files, to be read as prose. After a change
- * that is meant, {@code -Dquorate.transcripts=write} writes the traces anew.
+ * Compares traces of the protocol with the transcript files line by line, so that a change of behaviour shows up as a
+ * readable diff. After an intended change, {@code -Dquorate.transcripts=write} regenerates the traces.
  */
 class TranscriptsTest {
     private static final Path TRANSCRIPTS = Path.of("src/test/resources/transcripts");
